@@ -6,7 +6,6 @@ import type { UsersVerdict } from '../../sim/nodes/host/serviceTypes';
 import type { MemberRole } from '../../viz/kit/member';
 import type { PodItem } from '../../viz/kit/pod';
 import type { StepItem } from '../../viz/kit/step';
-import type { MapCall } from './calls/buildCalls';
 
 /** The five components, in reading order. Each name is also the component's tone. */
 export const MAP_COMPONENTS = [
@@ -291,6 +290,19 @@ export interface MapService {
   readonly hasPublicAddress?: boolean;
   /** The latest one from a pod or the terminal. */
   readonly request?: MapRequest;
+}
+
+/** A call from a workload's pods that the scenario assumes. */
+export interface MapCall {
+  readonly id: string;
+  /** The name of the calling workload. */
+  readonly from: string;
+  /** The name of the Service, or a host outside the cluster. */
+  readonly to: string;
+  /** The Service's ID, or '' if there is no such Service. */
+  readonly service: string;
+  readonly isOptional: boolean;
+  readonly isFailing: boolean;
 }
 
 export interface MapRequest {

@@ -2,19 +2,7 @@
 
 import { getCalledService } from '../../../sim/kube/config/workloadCalls';
 import type { TrafficView } from '../../../sim/nodes/host/serviceTypes';
-import type { MapService } from '../mapModel';
-
-export interface MapCall {
-  readonly id: string;
-  /** The name of the calling workload. */
-  readonly from: string;
-  /** The name of the Service, or a host outside the cluster. */
-  readonly to: string;
-  /** The Service's ID, or '' if there is no such Service. */
-  readonly service: string;
-  readonly isOptional: boolean;
-  readonly isFailing: boolean;
-}
+import type { MapCall, MapService } from '../mapModel';
 
 const getName = (key: string): string => key.slice(key.indexOf('/') + 1);
 

@@ -2,7 +2,7 @@
 
 import type { Lang } from '../../../i18n/text';
 import { formatCount } from '../../../sim/base/text/plural';
-import type { MapCall } from './buildCalls';
+import type { MapCall } from '../mapModel';
 
 const en = {
   title: 'Calls',

@@ -1,7 +1,7 @@
 /** Joins calls into chains, such as `shop → api → db`, so that a row of them reads like a route. */
 
 import { groupByKey } from '../../../sim/base/kernel/lists';
-import type { MapCall } from './buildCalls';
+import type { MapCall } from '../mapModel';
 
 /**
  * Each call is in one chain. A chain goes on where a Service has the name of a calling workload, and

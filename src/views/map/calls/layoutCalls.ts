@@ -13,7 +13,7 @@ import type { Mark } from '../../../viz/marks';
 import { measureText, truncateEnd } from '../../../viz/text';
 import { createFoldMark, measureFold } from '../folding/foldMark';
 import type { MapContext } from '../mapContext';
-import type { MapCall } from './buildCalls';
+import type { MapCall } from '../mapModel';
 import { callTexts } from './callTexts';
 import { chainCalls } from './chainCalls';
 
