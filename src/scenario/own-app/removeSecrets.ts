@@ -17,7 +17,7 @@ const REGISTRY_LOGINS: ReadonlyMap<string, string> = new Map([
   ['.dockercfg', '{}'],
 ]);
 /** Any other field may hold values, because `data` can be misspelled or wrongly indented. */
-const PUBLIC_FIELDS = ['apiVersion', 'kind', 'type', 'immutable'];
+const PUBLIC_FIELDS = ['apiVersion', 'kind', 'type', 'immutable', '$patch'];
 const PUBLIC_METADATA = [
   'name',
   'generateName',
@@ -97,8 +97,11 @@ function mayAssignValue(comment: string): boolean {
   return /[:=]/.test(comment) && (!SENTENCE_WITH_COLON.test(comment) || CREDENTIAL.test(comment));
 }
 
-/** If the `---` after a Secret is missing, its values become fields of the next object. */
-function makeUpData(value: unknown): object {
+/**
+ * Replaces `data` and `stringData` in any object. If the `---` after a Secret is missing, its values
+ * become fields of the next one.
+ */
+export function makeUpData(value: unknown): object {
   return mapFields(asFields(value), (field, name) =>
     name === 'data' || name === 'stringData' ? makeUpValue(field, name, name === 'data') : field,
   );
@@ -133,6 +136,19 @@ export function makeUpSecret(fields: object): object {
   });
 }
 
+/** Treats the value of a JSON Patch operation as the field of a Secret at its path. */
+export function makeUpOperation(operation: unknown): unknown {
+  if (!isJsonObject(operation)) return MADE_UP_VALUE;
+  if (!('value' in operation)) return operation;
+  const names = String(operation.path).split('/').filter(Boolean);
+  const secret = names.reduceRight<unknown>((field, name) => ({ [name]: field }), operation.value);
+  const madeUp: unknown = makeUpSecret(asFields(secret));
+  return {
+    ...operation,
+    value: names.reduce<unknown>((field, name) => asFields(field)[name], madeUp),
+  };
+}
+
 /** A Secret whose kind is misspelled or missing is recognized by its values. */
 function isSecret(fields: Readonly<Record<string, unknown>>, isObject: boolean): boolean {
   const { apiVersion = 'v1', kind, data, stringData } = fields;
@@ -152,12 +168,12 @@ function makeUpMetadata(metadata: object): object {
 }
 
 /** An empty value stays empty, and one that the API server rejects is rejected for the same reason. */
-function makeUpValue(value: unknown, key: string, isEncoded: boolean): unknown {
+export function makeUpValue(value: unknown, key: string, isEncoded: boolean): unknown {
   if (Array.isArray(value)) return value.map((item) => makeUpValue(item, key, isEncoded));
   if (isJsonObject(value))
     return mapFields(value, (field, name) => makeUpValue(field, name, isEncoded));
   if (typeof value === 'number') return 0;
-  if (typeof value !== 'string' || value === '') return value;
+  if (typeof value !== 'string' || value === '' || key === '$patch') return value;
   const plain = isEncoded ? decodeBase64(value) : value;
   if (plain === null) return MADE_UP_VALUE;
   // A value of several lines is a file, and most programs accept a file with only a comment.
@@ -198,7 +214,7 @@ export function maskValues(source: string): string {
   );
 }
 
-function mapFields(fields: object, map: (field: unknown, name: string) => unknown): object {
+export function mapFields(fields: object, map: (field: unknown, name: string) => unknown): object {
   return Object.fromEntries(
     Object.entries(fields).map(([name, field]) => [name, map(field, name)]),
   );

@@ -1,8 +1,8 @@
 /** Gives made-up values to the Secrets that a shell line creates or patches. */
 
-import { asFields, isJsonObject, isSameJson } from '../../sim/base/kernel/json';
+import { isSameJson } from '../../sim/base/kernel/json';
 import { readYaml } from '../../sim/base/text/yamlReader';
-import { MADE_UP_VALUE, makeUpSecret } from './removeSecrets';
+import { MADE_UP_VALUE, makeUpOperation, makeUpSecret } from './removeSecrets';
 
 const SUBSTITUTION = String.raw`\$\([^)]*\)`;
 /** A quoted or substituted piece of a shell word, or an escaped character. */
@@ -93,17 +93,4 @@ function hasOnlyFieldNames(value: unknown): boolean {
   return Object.entries(value).every(
     ([name, field]) => FIELD_NAME.test(name) && hasOnlyFieldNames(field),
   );
-}
-
-/** Treats the value of a JSON Patch operation as the field of a Secret at its path. */
-function makeUpOperation(operation: unknown): unknown {
-  if (!isJsonObject(operation)) return MADE_UP_VALUE;
-  if (!('value' in operation)) return operation;
-  const names = String(operation.path).split('/').filter(Boolean);
-  const secret = names.reduceRight<unknown>((field, name) => ({ [name]: field }), operation.value);
-  const madeUp: unknown = makeUpSecret(asFields(secret));
-  return {
-    ...operation,
-    value: names.reduce<unknown>((field, name) => asFields(field)[name], madeUp),
-  };
 }

@@ -22,14 +22,20 @@ export interface SortedFiles {
 /** The name of text that was pasted or typed. */
 export const PASTED_FILE = 'pasted.yaml';
 
+/** Returns the name under which a file is kept. It will appear in a command line. */
+export function toSafeFileName(path: string): string {
+  return path.replace(/[^\p{L}\p{N}./_-]|^-/gu, '_').slice(-200);
+}
+
 const CHART_PATH = /(?:^|\/)Chart\.ya?ml$/;
 const KUSTOMIZATION_PATH = /(?:^|\/)(?:kustomization\.ya?ml|Kustomization)$/;
 const KUSTOMIZATION = /^apiVersion: *["']?kustomize\.config\.k8s\.io\//m;
 /**
  * Matches only Helm's own template expressions, because a ConfigMap may hold other Go templates,
- * such as an alert's.
+ * such as an alert's. There, `.Values` may follow another name, as in `.CommonLabels.Values`.
  */
-const HELM_ACTION = /^[^#\n]{0,300}\{\{[^}\n]{0,200}(?:\.(?:Values|Release|Chart)\b|include ")/m;
+const HELM_ACTION =
+  /^[^#\n]{0,300}\{\{[^}\n]{0,200}(?:(?<![\w)\]])\.(?:Values|Release|Chart)\b|\$\w+\.(?:Values|Release|Chart)\.|include ")/m;
 const COMPOSE_SERVICES = /^services:[ \t]*\r?$/m;
 /** `items` is that of a List whose kind is misspelled. */
 const OBJECT_FIELDS = ['metadata', 'spec', 'items'];

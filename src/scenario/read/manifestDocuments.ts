@@ -16,6 +16,11 @@ export interface ManifestFile {
   readonly text: string;
 }
 
+export interface FieldPlace {
+  readonly file: string;
+  readonly line: number;
+}
+
 /** A YAML document, or an item of a List. */
 export interface ManifestDocument {
   readonly file: string;
@@ -31,6 +36,8 @@ export interface ManifestDocument {
   readonly warnings: readonly { readonly line: number; readonly message: string }[];
   /** Line numbers, keyed by paths such as `spec.containers.0.image`. */
   readonly lines: ReadonlyMap<string, number>;
+  /** Replaces `lines` in an object that Kustomize has built from several files. */
+  readonly locateField?: (path: readonly (string | number)[]) => FieldPlace;
 }
 
 /**
@@ -107,6 +114,15 @@ function* walkFieldLines(
     yield [`${path}${name}`, getLineAt(child.offset)];
     yield* walkFieldLines(child, `${path}${name}.`, getLineAt);
   }
+}
+
+/** Like `findFieldLine`, for a document whose fields may come from other files. */
+export function findFieldPlace(
+  document: ManifestDocument,
+  path: readonly (string | number)[],
+): FieldPlace {
+  const { file, locateField } = document;
+  return locateField?.(path) ?? { file, line: findFieldLine(document, path) };
 }
 
 /** Returns the line of a field, or of its nearest ancestor if the field is missing. */

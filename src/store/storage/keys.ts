@@ -134,6 +134,9 @@ const ownApp = object(
     sources: list(
       object({ tool: oneOf('helm', 'kompose', 'kustomize'), file: text, command: text }),
     ),
+    /** `KustomizeChoice` explains these two. */
+    overlay: text,
+    added: list(text),
   },
 );
 

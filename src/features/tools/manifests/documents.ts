@@ -2,6 +2,7 @@
 
 import { readTextFile } from '../../../components/askForEncoding';
 import { keepManifestText } from '../../../scenario/own-app/manifestText';
+import { toSafeFileName } from '../../../scenario/own-app/sortFiles';
 import {
   findFieldLine,
   type ManifestDocument,
@@ -139,6 +140,7 @@ export function createApplyAction(
 /**
  * Reads the manifests in files and folders, sorted by path with Namespace files first. `skipped`
  * lists files that are not manifests or exceed the size limit, and `isCut` tells of the latter.
+ * `others` has the skipped files by their paths.
  */
 export async function readManifestFiles(
   entries: readonly (File | FileSystemEntry)[],
@@ -146,6 +148,7 @@ export async function readManifestFiles(
   onProgress: (done: number) => void,
 ) {
   const [texts, skipped]: [ManifestFile[], string[]] = [[], []];
+  const others = new Map<string, File>();
   let [size, isCut] = [0, false];
   async function readEntry(item: File | FileSystemEntry, isTopLevel: boolean): Promise<void> {
     signal.throwIfAborted();
@@ -162,11 +165,13 @@ export async function readManifestFiles(
       (isTopLevel && !path.includes('/')) || /(?<!kustomization)\.(ya?ml|json)$/.test(path);
     const fits = size + file.size <= MAX_MANIFEST_CHARS;
     isCut ||= isManifest && !fits;
-    if (!isManifest || !fits) return void skipped.push(path);
+    if (!isManifest || !fits) {
+      others.set(path, file);
+      skipped.push(path);
+      return;
+    }
     size += file.size;
-    // The name will appear in a command line.
-    const name = path.replace(/[^\p{L}\p{N}./_-]|^-/gu, '_').slice(-200);
-    onProgress(texts.push({ name, text: await readTextFile(file) }));
+    onProgress(texts.push({ name: toSafeFileName(path), text: await readTextFile(file) }));
   }
   for (const item of entries)
     await readEntry(item, true).catch(() => {
@@ -175,7 +180,8 @@ export async function readManifestFiles(
     });
   const getSortKey = ({ name, text }: ManifestFile) =>
     `${/^kind: *Namespace\b/m.test(text) ? 0 : 1}${name}`;
-  return { texts: texts.sort((a, b) => (getSortKey(a) < getSortKey(b) ? -1 : 1)), skipped, isCut };
+  texts.sort((a, b) => (getSortKey(a) < getSortKey(b) ? -1 : 1));
+  return { texts, skipped, others, isCut };
 }
 
 /** Matches text that claims to be a scenario, valid or not. */

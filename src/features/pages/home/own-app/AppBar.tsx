@@ -1,5 +1,5 @@
 /**
- * The row above a user's running app: its Service, nodes and zones, and the buttons that open its
+ * The row above a user's running app: its overlay, Service, nodes and zones, and the buttons that open its
  * report and its manifests.
  */
 
@@ -20,6 +20,8 @@ import { collectDocumentWarnings } from '../../../session/notices/collectWarning
 import type { DialogRequest } from './AppDialog';
 import { ArrivalDialog } from './ArrivalDialog';
 import { type AppFiles, addFiles, getApp } from './appFiles';
+import { withKustomizeReport } from './kustomizeReport';
+import { OverlayField } from './OverlayField';
 import { createReport } from './report';
 import { changeSettings, runApp, runEditedApp, useRunOutcome } from './runApp';
 import { findApp, identifyApp, type OwnApp, withStoredDraft } from './storedApps';
@@ -50,7 +52,8 @@ export function AppBar({ route, arrived, onArrivalHandled }: Props) {
     const read = readDocument(document);
     return 'scenario' in read ? collectDocumentWarnings(read.scenario, lang) : [];
   }, [document, lang]);
-  const report = createReport(getApp(app), { refused: refused ?? [], gaps }, lang);
+  const findings = createReport(getApp(app), { refused: refused ?? [], gaps }, lang);
+  const report = withKustomizeReport(findings, getApp(app), lang);
 
   /** Runs the edited files. Keeps the settings that the user has changed, and recomputes the rest. */
   function runEdited(seen: OwnApp, edited: AppFiles & Pick<OwnApp, 'draft'>): void {
@@ -62,12 +65,21 @@ export function AppBar({ route, arrived, onArrivalHandled }: Props) {
       ...(settings.nodes !== defaults.nodes && { nodes: settings.nodes }),
     });
   }
+  function runOverlay(overlay: string): void {
+    const seen = withStoredDraft(app);
+    runEdited(seen, { ...seen, overlay });
+  }
+  /** These are in the bar, and on a phone in the dialog. */
   const fields = (
-    <SettingFields
-      services={listServices(manifests)}
-      settings={settings}
-      onChange={(change) => void changeSettings(orrery, app, settings, { ...settings, ...change })}
-    />
+    <div className="own-app-settings">
+      <SettingFields
+        services={listServices(manifests)}
+        settings={settings}
+        onChange={(change) =>
+          void changeSettings(orrery, app, settings, { ...settings, ...change })
+        }
+      />
+    </div>
   );
   function addArrived(added: AppFiles): void {
     const seen = withStoredDraft(app);
@@ -77,6 +89,7 @@ export function AppBar({ route, arrived, onArrivalHandled }: Props) {
   const bar = (
     <section className="own-app-bar" aria-label={texts.title}>
       <b>{title}</b>
+      <OverlayField app={getApp(app)} onChange={runOverlay} />
       {fields}
       <span className="own-app-gap" />
       {report.problems.length > 0 && (
@@ -162,7 +175,7 @@ function SettingFields({ services, settings, onChange }: SettingFieldsProps) {
   const texts = useOwnAppTexts();
   const limits = { nodes: MAX_APP_NODES, zones: Math.min(MAX_APP_ZONES, settings.nodes) };
   return (
-    <div className="own-app-settings">
+    <>
       {services.length > 0 && (
         <label className="own-app-service">
           {texts.service}
@@ -191,6 +204,6 @@ function SettingFields({ services, settings, onChange }: SettingFieldsProps) {
           </select>
         </label>
       ))}
-    </div>
+    </>
   );
 }

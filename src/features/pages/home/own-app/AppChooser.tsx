@@ -14,10 +14,12 @@ import { findLatestAddress } from '../../../session/links/appDocuments';
 import type { DialogRequest } from './AppDialog';
 import { AppList } from './AppList';
 import { getApp, NO_FILES } from './appFiles';
+import { withKustomizeReport } from './kustomizeReport';
+import { OverlayField } from './OverlayField';
 import { ReportList } from './ReportList';
 import { createReport } from './report';
 import { runApp, runEditedApp, useRunOutcome } from './runApp';
-import { identifyApp, type OwnApp } from './storedApps';
+import { identifyApp, type OwnApp, withStoredDraft } from './storedApps';
 import { useOwnAppTexts } from './texts';
 
 const AppDialog = lazyComponent(() => import('./AppDialog'));
@@ -28,8 +30,15 @@ export function AppChooser() {
   const lang = useOrreryState(({ view }) => view.lang);
   const { unfinished, isTooLarge } = useRunOutcome();
   const [dialog, setDialog] = useState<(DialogRequest & { readonly app: OwnApp }) | null>(null);
-  const listProblems = (app: OwnApp | null) =>
-    createReport(getApp(app ?? NO_FILES), { refused: [], gaps: [] }, lang).problems;
+  function listProblems(files: OwnApp | null) {
+    const app = getApp(files ?? NO_FILES);
+    const report = createReport(app, { refused: [], gaps: [] }, lang);
+    return withKustomizeReport(report, app, lang).problems;
+  }
+  function runOverlay(app: OwnApp, overlay: string): void {
+    const seen = withStoredDraft(app);
+    void runEditedApp(orrery, seen, { ...seen, overlay });
+  }
   const problems = listProblems(unfinished);
   const editable = unfinished?.files.length ? unfinished : null;
   const choose = (files: File[]): void =>
@@ -52,6 +61,12 @@ export function AppChooser() {
             items={isTooLarge ? [{ text: texts.limits.characters }] : problems}
             onPlace={(place) => unfinished && setDialog({ place, app: unfinished })}
           />
+          {unfinished && (
+            <OverlayField
+              app={getApp(unfinished)}
+              onChange={(overlay) => runOverlay(unfinished, overlay)}
+            />
+          )}
         </section>
       )}
       <p className="buttons">

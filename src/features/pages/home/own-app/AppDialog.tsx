@@ -7,6 +7,8 @@ import YamlEditor, { type YamlEditorHandle } from '../../../../components/YamlEd
 import { PASTED_FILE } from '../../../../scenario/own-app/sortFiles';
 import type { ManifestFile } from '../../../../scenario/read/manifestDocuments';
 import { type AppFiles, getApp } from './appFiles';
+import { findMissingInput } from './kustomizeReport';
+import { OverlayField } from './OverlayField';
 import { ReportList } from './ReportList';
 import type { Report, ReportItem } from './report';
 import { type OwnApp, saveApp, withStoredDraft } from './storedApps';
@@ -37,9 +39,11 @@ export default function AppDialog({ request, app, report, settings, onRun, onClo
   /** React defers updates from the editor's shadow root, so `shown` may be a keystroke behind. */
   const latest = useRef(shown);
   const [discarded, setDiscarded] = useState<OwnApp['draft']>();
-  const files = listEditedFiles(shown);
+  const files = withMissingFile(listEditedFiles(shown), findMissingInput(getApp(app)));
   const [place, setPlace] = useState(request.place ?? report.problems[0]?.place);
-  const [name, setName] = useState(place?.file ?? getApp(app).objects.at(-1)?.source?.file);
+  const [name, setName] = useState(
+    place?.file ?? (getApp(app).kustomize?.overlay || getApp(app).objects.at(-1)?.source?.file),
+  );
   const file = files.find((item) => item.name === name) ?? files[0];
   const editor = useRef<YamlEditorHandle>(null);
   useEffect(() => place && editor.current?.goTo(place.line), [place]);
@@ -52,9 +56,10 @@ export default function AppDialog({ request, app, report, settings, onRun, onClo
     const others = latest.current.draft?.filter((item) => item.name !== file?.name) ?? [];
     saveDraft([...others, { name: file?.name ?? PASTED_FILE, text }]);
   }
-  function run(): void {
-    const { title, unread, sources } = app;
-    onRun(latest.current, { title, unread, sources, files: listEditedFiles(latest.current) });
+  function run(overlay: string | undefined): void {
+    const { title, unread, sources, added } = app;
+    const edited = listEditedFiles(latest.current);
+    onRun(latest.current, { title, unread, sources, added, overlay, files: edited });
   }
   function showPlace(chosen: NonNullable<ReportItem['place']>): void {
     setName(chosen.file);
@@ -70,6 +75,7 @@ export default function AppDialog({ request, app, report, settings, onRun, onClo
               <span aria-hidden="true">✕</span>
             </button>
           </header>
+          <OverlayField app={getApp(app)} onChange={run} />
           {settings}
           {report.problems.length > 0 && (
             <section data-report="problems">
@@ -100,10 +106,10 @@ export default function AppDialog({ request, app, report, settings, onRun, onClo
             value={file?.text ?? ''}
             label={texts.title}
             onChange={edit}
-            onSubmit={run}
+            onSubmit={() => run(app.overlay)}
           />
           <p className="buttons">
-            <button type="button" className="btn primary" onClick={run}>
+            <button type="button" className="btn primary" onClick={() => run(app.overlay)}>
               {texts.run}
             </button>
             {(shown.draft ?? discarded) && (
@@ -116,6 +122,15 @@ export default function AppDialog({ request, app, report, settings, onRun, onClo
       )}
     </Modal>
   );
+}
+
+/** Offers a file that a kustomization names as an empty one. It is kept once it is edited. */
+function withMissingFile(
+  files: readonly ManifestFile[],
+  name: string | undefined,
+): readonly ManifestFile[] {
+  const isMissing = name !== undefined && files.every((file) => file.name !== name);
+  return isMissing ? [...files, { name, text: '' }] : files;
 }
 
 function listEditedFiles({ files, draft = [] }: OwnApp): readonly ManifestFile[] {

@@ -1,15 +1,22 @@
-/** Reads the files of a user's app, and keeps only its manifests, without their credentials. */
+/** Reads the files of a user's app, and keeps those that make its objects, without their credentials. */
 
 import { APP_LIMITS } from '../../../../scenario/own-app/appLimits';
-import { type App, readApp } from '../../../../scenario/own-app/readApp';
-import { PASTED_FILE, sortFiles, type ToolSource } from '../../../../scenario/own-app/sortFiles';
+import { keepFiles } from '../../../../scenario/own-app/keepFiles';
+import { isKustomization } from '../../../../scenario/own-app/kustomizationSections';
+import { type App, type KustomizeChoice, readApp } from '../../../../scenario/own-app/readApp';
+import {
+  PASTED_FILE,
+  type ToolSource,
+  toSafeFileName,
+} from '../../../../scenario/own-app/sortFiles';
 import type { ManifestFile } from '../../../../scenario/read/manifestDocuments';
 import { memoizeByIdentity } from '../../../../sim/base/kernel/memoize';
 import { formatYaml } from '../../../../sim/base/text/yamlWriter';
 import type { Manifest } from '../../../../sim/kube/api/types';
 import { readManifestFiles } from '../../../tools/manifests/documents';
+import { readKustomizeInputs } from './kustomizeInputs';
 
-export interface AppFiles {
+export interface AppFiles extends KustomizeChoice {
   /** The folder's or the file's name, or ''. */
   readonly title: string;
   readonly files: readonly ManifestFile[];
@@ -21,8 +28,9 @@ export interface AppFiles {
 
 export const NO_FILES: AppFiles = { title: '', files: [], unread: [] };
 
-export const getApp = memoizeByIdentity(({ files, unread, sources = [] }: AppFiles): App => {
-  const app = readApp(files, unread);
+export const getApp = memoizeByIdentity((appFiles: AppFiles): App => {
+  const { files, unread, sources = [] } = appFiles;
+  const app = readApp(files, unread, appFiles);
   return { ...app, sources: mergeSources(app.sources, sources) };
 });
 
@@ -36,27 +44,36 @@ export async function readAppFiles(
   signal: AbortSignal,
   onProgress: (done: number) => void,
 ): Promise<AppFiles | null> {
-  const { texts, skipped, isCut } = await readManifestFiles(entries, signal, onProgress);
-  if (isCut) return null;
+  const { texts, skipped, others, isCut } = await readManifestFiles(entries, signal, onProgress);
+  const inputs = isCut ? null : await readKustomizeInputs(texts, others, signal);
+  if (inputs === null) return null;
+  const inputNames = new Set(inputs.map(({ name }) => name));
+  const unread = skipped.filter((path) => !inputNames.has(toSafeFileName(path)));
+  const files = [...texts, ...inputs];
   const roots = new Set(
-    [...texts.map(({ name }) => name), ...skipped].map((name) => name.split('/')[0]),
+    [...files.map(({ name }) => name), ...unread].map((name) => name.split('/')[0]),
   );
   const [root = ''] = roots.size === 1 && !roots.has(PASTED_FILE) ? roots : [];
   const title = root.replace(/\.(?:ya?ml|json)$/, '').slice(0, 60);
-  const kept = keepManifests({ title, files: texts, unread: skipped });
+  const kept = keepManifests({ title, files, unread });
   const size = kept.files.reduce((total, { text }) => total + text.length, 0);
   return size > APP_LIMITS.characters ? null : kept;
 }
 
-/** Of any other file, only the name stays. */
-export function keepManifests({ title, files, unread, sources = [] }: AppFiles): AppFiles {
-  const sorted = sortFiles(files, unread);
-  return {
+/** Of any other file, only the name stays. `earlier` are the files that were kept before an edit. */
+export function keepManifests(app: AppFiles, earlier: readonly ManifestFile[] = []): AppFiles {
+  const { title, files, unread, sources = [], overlay, added } = app;
+  const sorted = keepFiles(files, unread, earlier);
+  const kept = {
     title,
     files: sorted.manifests,
     unread: sorted.skipped,
     sources: mergeSources(sorted.sources, sources),
   };
+  if (!kept.files.some(isKustomization)) return kept;
+  // The default is stored too. Otherwise an edit that breaks it would run another overlay.
+  const chosen = overlay ?? getApp(kept).kustomize?.overlay;
+  return { ...kept, overlay: chosen, added };
 }
 
 /** An added file whose name is taken gets a number, so that it replaces nothing. */
@@ -73,6 +90,8 @@ export function addFiles(app: AppFiles, added: AppFiles): AppFiles {
     files,
     unread: [...new Set([...app.unread, ...added.unread])],
     sources: mergeSources(app.sources ?? [], added.sources ?? []),
+    overlay: app.overlay,
+    added: [...(app.added ?? []), ...files.slice(app.files.length).map(({ name }) => name)],
   };
 }
 

@@ -56,7 +56,7 @@ export async function runEditedApp(
   changes: AppFiles & Pick<OwnApp, 'draft'>,
   settings: Partial<AppSettings> = {},
 ): Promise<void> {
-  const kept = { ...keepManifests(changes), draft: changes.draft };
+  const kept = { ...keepManifests(changes, app.files), draft: changes.draft };
   const document = prepareRun(page, app, kept, settings);
   const leftCount = page.store.getState().place.page === 'stage' ? countActions(page) : 0;
   if (document) await openRun(page, app, document, {}, leftCount);

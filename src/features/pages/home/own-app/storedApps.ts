@@ -4,7 +4,8 @@
  */
 
 import { takeAppOfTab } from '../../../../migrations/tabWork';
-import { keepManifestText } from '../../../../scenario/own-app/manifestText';
+import { maskFiles } from '../../../../scenario/own-app/keepFiles';
+import { listOverlayChoices } from '../../../../scenario/own-app/readApp';
 import type { ManifestFile } from '../../../../scenario/read/manifestDocuments';
 import { canonicalJson } from '../../../../sim/base/kernel/json';
 import { memoizeByIdentity } from '../../../../sim/base/kernel/memoize';
@@ -37,7 +38,8 @@ export function identifyApp(app: AppFiles): OwnApp {
     const id = hashText(`${attempt} ${content}`).join('');
     const stored = readStored(storageKey('ownApp', id));
     if (stored === undefined) return { ...app, id };
-    if (describeFiles(stored) === content) return { ...stored, ...app, id };
+    if (describeFiles(stored) === content)
+      return { ...stored, ...app, id, overlay: stored.overlay ?? app.overlay };
   }
 }
 
@@ -52,8 +54,17 @@ export function findApp(
   manifests: readonly Manifest[],
 ): OwnApp {
   const app = documentId === undefined ? undefined : readStoredApp(getAppId(documentId));
-  const isSource = app && canonicalJson(listManifests(getApp(app))) === canonicalJson(manifests);
-  return isSource ? app : identifyApp(writeAppFiles(title, manifests));
+  const source = app && findSource(app, canonicalJson(manifests));
+  return source ?? identifyApp(writeAppFiles(title, manifests));
+}
+
+/** An earlier run, to which the Back button leads, may be of another overlay. */
+function findSource(app: OwnApp, manifestsJson: string): OwnApp | undefined {
+  const isSource = (files: OwnApp) => canonicalJson(listManifests(getApp(files))) === manifestsJson;
+  if (isSource(app)) return app;
+  return listOverlayChoices(getApp(app))
+    .map((overlay) => ({ ...app, overlay }))
+    .find(isSource);
 }
 
 /** Returns the app with the edits that are stored now, which may be from another tab. */
@@ -97,19 +108,21 @@ export function adoptAppOfTab(): void {
   if (app !== undefined) saveApp(identifyApp(keepManifests(app)), { draft: app.draft });
 }
 
-function toStored({ title, files, unread, sources, draft, savedAt = 0 }: OwnApp): Stored<'ownApp'> {
-  return {
-    title,
-    files: files.map(toStoredFile),
-    unread,
-    savedAt,
-    ...(draft && { draft: draft.map(toStoredFile) }),
-    ...(sources && { sources }),
-  };
-}
+const toStoredFiles = memoizeByIdentity((files: readonly ManifestFile[]) =>
+  maskFiles(files, files),
+);
 
 /** The editor shows a Secret as it is typed, but its values are never stored. */
-const toStoredFile = memoizeByIdentity(({ name, text }: ManifestFile) => ({
-  name,
-  text: keepManifestText(text),
-}));
+function toStored(app: OwnApp): Stored<'ownApp'> {
+  const { title, files, unread, sources, draft, overlay, added, savedAt = 0 } = app;
+  return {
+    title,
+    files: toStoredFiles(files),
+    unread,
+    savedAt,
+    ...(draft && { draft: maskFiles(draft, files) }),
+    ...(sources && { sources }),
+    ...(overlay !== undefined && { overlay }),
+    ...(added && { added }),
+  };
+}

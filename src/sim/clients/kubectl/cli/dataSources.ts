@@ -2,7 +2,7 @@
 
 import type { Fields } from '../../../base/kernel/json';
 import { loadKeyPair } from '../../../kube/api/pki/certificates';
-import { hashContent } from './kustomize';
+import { hashContent } from './kustomize/nameHash';
 import { fatal, type Shell } from './program';
 import { getListFlag, splitOnce } from './writeHelpers';
 

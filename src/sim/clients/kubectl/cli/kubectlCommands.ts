@@ -14,7 +14,7 @@ import { EDIT_COMMANDS } from './editCommands';
 import { EXPLAIN_COMMAND } from './explainCommand';
 import { EXPOSE_COMMAND } from './exposeCommand';
 import { GET_COMMAND } from './getCommand';
-import { KUSTOMIZE_COMMAND } from './kustomize';
+import { KUSTOMIZE_COMMAND } from './kustomize/command';
 import { LABEL_AND_NODE_COMMANDS } from './labelAndNodeCommands';
 import type { KubectlCommand } from './program';
 import { REPLACE_COMMANDS } from './replaceCommands';

@@ -10,7 +10,7 @@ import { readClientChanges } from './clientVersion';
 import { GLOBAL_FLAGS, mergeFlags, parseCommandLine } from './commandLine';
 import { getAccess, readClientConfig } from './kubeconfig';
 import { KUBECTL_COMMANDS, UNMODELED_COMMANDS } from './kubectlCommands';
-import { buildKustomization } from './kustomize';
+import { buildKustomization } from './kustomize/command';
 import { withLaterFlags } from './laterFlags';
 import { createPrinter } from './objectPrinters';
 import {

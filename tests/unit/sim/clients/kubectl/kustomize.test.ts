@@ -27,17 +27,17 @@ describe('kubectl kustomize', () => {
   });
 
   it.each([
-    ['namePrefix: a-', /Orrery does not model "namePrefix" in a kustomization/],
-    ['configMapGenerator: [{ name: a, behavior: merge }]', /"configMapGenerator.behavior"/],
+    ['helmCharts: [{ name: a }]', /kustomization.yaml:1: helmCharts: Orrery does not model/],
+    ['configMapGenerator: [{ name: a, behavior: merge }]', /cannot merge or replace/],
     ['resources: [https://example.com/a.yaml]', /no request leaves this page/],
-    ['resources: [gone.yaml]', /'gone.yaml': no such file/],
+    ['resources: [gone.yaml]', /gone.yaml: no such file/],
     ['resources: [.]', /cycle detected/],
-    ['resources: a.yaml', /resources must be a list/],
+    ['resources: a.yaml', /resources: .* string into a list/],
     ['configMapGenerator: [{ name: a, files: [gone] }]', /gone: no such file/],
     ['configMapGenerator: [{ name: a, literals: [k=1, k=2] }]', /repeats the key `k`/],
-    ['configMapGenerator: [{ name: a }, { name: a }]', /already registered id/],
+    ['configMapGenerator: [{ name: a }, { name: a }]', /behavior must be merge or replace/],
     ['configMapGenerator: [{ literals: [k=1] }]', /must have a name/],
-    ['a: [', /error parsing kustomization.yaml/],
+    ['a: [', /kustomization.yaml:1: yaml: /],
     ['', /kustomization.yaml is empty/],
   ])('rejects "%s"', (text, message) => {
     expect(kustomize({ 'kustomization.yaml': text })).toMatch(message);
