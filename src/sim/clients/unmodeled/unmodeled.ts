@@ -238,7 +238,8 @@ const UNMODELED_RULES: readonly UnmodeledRule[] = [
     fieldPattern: /^StorageClass\.provisioner$/,
     unless: (name, kube) =>
       name === 'kubernetes.io/no-provisioner' ||
-      name === (kube?.storage && PROVISIONERS[kube.storage.driver]),
+      name === (kube?.storage && PROVISIONERS[kube.storage.driver]) ||
+      kube?.storage?.otherProvisioners?.includes(name) === true,
     describe: (name) => [
       `No provisioner "${name}" runs here, so it makes and deletes no volumes`,
       'create a PersistentVolume for each claim, or write cluster.storage: local in the scenario and use the class standard',

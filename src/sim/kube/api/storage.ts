@@ -173,7 +173,7 @@ export const MIGRATED_PLUGINS = [
   ['vsphereVolume', 'volumePath', 'vsphere-volume', 'csi.vsphere.vmware.com'],
 ] as const;
 
-export function getCsiDriverName({ provisioner }: StorageClass): string {
+export function getCsiDriverName({ provisioner }: Pick<StorageClass, 'provisioner'>): string {
   return (
     MIGRATED_PLUGINS.find(([, , name]) => provisioner === `kubernetes.io/${name}`)?.[3] ??
     provisioner

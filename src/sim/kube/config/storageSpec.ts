@@ -16,4 +16,10 @@ export interface StorageSpec {
   readonly driver: keyof typeof PROVISIONERS;
   readonly volumeBindingMode: 'Immediate' | 'WaitForFirstConsumer';
   readonly reclaimPolicy: 'Delete' | 'Retain';
+  /** The name of the default class, if it is not the driver's usual one. */
+  readonly className?: string | undefined;
+  /** The driver also serves the classes of these provisioners, such as `ebs.csi.aws.com`. */
+  readonly otherProvisioners?: readonly string[] | undefined;
+  /** A claim for several nodes gets an NFS share, instead of an error. */
+  readonly fileShares?: boolean | undefined;
 }

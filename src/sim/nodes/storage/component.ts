@@ -37,11 +37,11 @@ const DRIVER_ACCOUNT = 'storage-driver';
 export const storage: ControllerProvider = {
   kinds: ['storage'],
   createResolver: (cluster) => (id) => {
-    const { driver } = getStorageSpec(cluster);
+    const spec = getStorageSpec(cluster);
     const controllers =
       id === 'storage/attacher'
         ? [attacherController]
-        : [createProvisioner(driver), createResizer(driver)];
+        : [createProvisioner(spec), createResizer(spec.driver)];
     // Every entity that this module creates has this process's state.
     return createManagerProcess({
       controllers,
@@ -111,7 +111,12 @@ const DRIVER_PERMISSIONS = [
   [STORAGE_GROUP, ['volumeattachments', 'volumeattachments/status'], ['patch']],
 ] as const;
 
-function buildAddons({ driver, ...classSettings }: StorageSpec): Addon[] {
+function buildAddons({
+  driver,
+  className,
+  volumeBindingMode,
+  reclaimPolicy,
+}: StorageSpec): Addon[] {
   const provisioner = PROVISIONERS[driver];
   const createAddon = (group: string, resource: string, kind: string, rest: object): Addon => ({
     resource,
@@ -120,9 +125,13 @@ function buildAddons({ driver, ...classSettings }: StorageSpec): Addon[] {
   const annotations = { 'storageclass.kubernetes.io/is-default-class': 'true' };
   const addons = [
     createAddon(STORAGE_GROUP, 'storageclasses', 'StorageClass', {
-      metadata: { name: driver === 'local-path' ? 'local-path' : 'standard', annotations },
+      metadata: {
+        name: className ?? (driver === 'local-path' ? 'local-path' : 'standard'),
+        annotations,
+      },
       provisioner,
-      ...classSettings,
+      volumeBindingMode,
+      reclaimPolicy,
     }),
   ];
   if (driver === 'csi')

@@ -193,8 +193,8 @@ export function* createDisk(name: string, claim: Claim, zone: string) {
 export interface ProvisionedDisk {
   readonly source: object;
   readonly size: string;
-  /** The label of the nodes that can access the disk. */
-  readonly topology: readonly [key: string, value: string];
+  /** The label of the nodes that can access the disk. Absent if all can. */
+  readonly topology?: readonly [key: string, value: string];
 }
 
 /**
@@ -204,11 +204,13 @@ export interface ProvisionedDisk {
 export function* createPersistentVolume(
   claim: Claim,
   storageClass: StorageClass,
-  { source, size, topology: [key, value] }: ProvisionedDisk,
+  { source, size, topology }: ProvisionedDisk,
   extraMetadata: Partial<KubeObject['metadata']>,
 ): SyncTask<string> {
   const { namespace, name, uid, resourceVersion } = claim.metadata;
-  const matchExpressions = [{ key, operator: 'In', values: [value] }];
+  const matchExpressions = topology && [
+    { key: topology[0], operator: 'In', values: [topology[1]] },
+  ];
   const body = {
     apiVersion: 'v1',
     kind: 'PersistentVolume',
@@ -228,7 +230,9 @@ export function* createPersistentVolume(
       persistentVolumeReclaimPolicy: storageClass.reclaimPolicy,
       storageClassName: storageClass.metadata.name,
       volumeMode: claim.spec.volumeMode,
-      nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions }] } },
+      ...(matchExpressions && {
+        nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions }] } },
+      }),
     },
   };
   const { code, error } = yield* callApi({

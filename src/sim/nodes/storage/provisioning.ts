@@ -7,6 +7,7 @@ import { getObjectKey } from '../../kube/api/api';
 import {
   BOUND_BY_CONTROLLER_ANNOTATION,
   type PersistentVolumeClaim as Claim,
+  getCsiDriverName,
   getStorageClassName,
   PROVISIONED_BY_ANNOTATION,
   STORAGE_PROVISIONER_ANNOTATION,
@@ -50,7 +51,8 @@ import { isLocalProvisioner } from './types';
  * Creates a volume for each claim that the binder has annotated with this provisioner's name
  * (sig-storage-lib-external-provisioner).
  */
-export function createProvisioner(driver: StorageSpec['driver']): Controller {
+export function createProvisioner(spec: StorageSpec): Controller {
+  const { driver } = spec;
   const name = PROVISIONERS[driver];
   return defineController<ClaimsInProgress>({
     name: 'csi-provisioner',
@@ -60,18 +62,32 @@ export function createProvisioner(driver: StorageSpec['driver']): Controller {
     memory: SortedMap.of(),
     eventHandlers: {
       persistentvolumeclaims: ({ object }, ctx) => {
-        if (object.metadata.annotations?.[STORAGE_PROVISIONER_ANNOTATION] === name)
+        if (isServed(spec, object.metadata.annotations?.[STORAGE_PROVISIONER_ANNOTATION]))
           ctx.enqueue(getObjectKey(object));
       },
-      persistentvolumes: ({ object: { metadata, spec } }, ctx) => {
-        if ((metadata.annotations?.[PROVISIONED_BY_ANNOTATION] ?? spec.csi?.driver) === name)
-          ctx.enqueue(metadata.name);
+      persistentvolumes: ({ object }, ctx) => {
+        const provisioner = object.metadata.annotations?.[PROVISIONED_BY_ANNOTATION];
+        if (isServed(spec, provisioner) || (!provisioner && object.spec.csi?.driver === name))
+          ctx.enqueue(object.metadata.name);
       },
     },
     readOnlyCaches: ['storageclasses', 'nodes'],
     ...(driver === 'csi' && { privateInformers: ATTACHMENT_INFORMERS }),
-    sync: (ctx) => (ctx.key.includes('/') ? syncClaim(ctx, name) : syncVolume(ctx)),
+    sync: (ctx) => (ctx.key.includes('/') ? syncClaim(ctx, spec) : syncVolume(ctx)),
   });
+}
+
+/** The binder replaces the name of an in-tree plugin with that of its CSI driver. */
+function isServed(
+  { driver, otherProvisioners = [] }: StorageSpec,
+  name: string | undefined,
+): boolean {
+  return (
+    name === PROVISIONERS[driver] ||
+    otherProvisioners.some(
+      (provisioner) => name === provisioner || name === getCsiDriverName({ provisioner }),
+    )
+  );
 }
 
 /**
@@ -86,15 +102,17 @@ type ProvisionerContext = SyncContext<ClaimsInProgress>;
  * (HonorPVReclaimPolicy).
  */
 const PROVISIONER_FINALIZER = 'external-provisioner.volume.kubernetes.io/finalizer';
+const FILE_SERVER = 'files.orrery.example';
 
-function* syncClaim(ctx: ProvisionerContext, provisioner: string): SyncTask {
+function* syncClaim(ctx: ProvisionerContext, spec: StorageSpec): SyncTask {
   const { caches, key } = ctx;
   const entry = ctx.memory.get(key);
   const forget = () => ctx.updateMemory((inProgress) => inProgress.without(key));
   const claim =
     entry?.isDone === false ? entry.claim : getCached(caches, 'persistentvolumeclaims', key);
   if (
-    claim?.metadata.annotations?.[STORAGE_PROVISIONER_ANNOTATION] !== provisioner ||
+    !claim ||
+    !isServed(spec, claim.metadata.annotations?.[STORAGE_PROVISIONER_ANNOTATION]) ||
     claim.spec.volumeName
   )
     return forget();
@@ -106,7 +124,7 @@ function* syncClaim(ctx: ProvisionerContext, provisioner: string): SyncTask {
     return yield* failSync(`storageClass "${getStorageClassName(claim)}" not found`);
   const nodeName = getSelectedNode(claim);
   if (
-    storageClass.provisioner !== provisioner ||
+    !isServed(spec, storageClass.provisioner) ||
     (storageClass.volumeBindingMode !== 'Immediate' && nodeName === '')
   )
     return forget();
@@ -124,7 +142,7 @@ function* syncClaim(ctx: ProvisionerContext, provisioner: string): SyncTask {
     `External provisioner is provisioning volume for claim "${key}"`,
   );
   ctx.updateMemory((inProgress) => inProgress.with(key, { claim, isDone: false }));
-  const provisioned = yield* provisionDisk(ctx, claim, storageClass);
+  const provisioned = yield* provisionDisk(ctx, spec, claim, storageClass);
   if ('error' in provisioned) {
     warn(
       `failed to provision volume with StorageClass "${storageClass.metadata.name}": ${provisioned.error}`,
@@ -156,16 +174,21 @@ function* syncClaim(ctx: ProvisionerContext, provisioner: string): SyncTask {
 
 function* provisionDisk(
   { caches }: ProvisionerContext,
+  spec: StorageSpec,
   claim: Claim,
   storageClass: StorageClass,
 ): SyncTask<ProvisionedDisk | { readonly error: string; readonly code?: number }> {
   if (claim.spec.selector) return { error: 'claim Selector is not supported' };
-  const { provisioner: driver } = storageClass;
+  const name = getProvisionedVolumeName(claim);
+  const size = claim.spec.resources?.requests?.storage ?? '';
+  if (spec.fileShares && claim.spec.accessModes?.some((mode) => mode.endsWith('Many')))
+    return { source: { nfs: { server: FILE_SERVER, path: `/${name}` } }, size };
+  const { provisioner } = storageClass;
+  const driver = isLocalProvisioner(provisioner) ? provisioner : PROVISIONERS[spec.driver];
   const key = isLocalProvisioner(driver) ? HOSTNAME_LABEL : ZONE_LABEL;
   const topologyValue = chooseTopologyValue(caches, claim, storageClass, key);
   if (topologyValue === undefined)
     return { error: 'error generating accessibility requirements: no available topology found' };
-  const name = getProvisionedVolumeName(claim);
   if (key === HOSTNAME_LABEL) {
     // Rancher's provisioner names a directory after the volume and its claim (provisioner.go).
     const path =
@@ -173,11 +196,7 @@ function* provisionDisk(
         ? `/opt/local-path-provisioner/${name}_${claim.metadata.namespace}_${claim.metadata.name}`
         : `/var/local-path/${name}`;
     const hostPath = { path, type: 'DirectoryOrCreate' };
-    return {
-      source: { hostPath },
-      size: claim.spec.resources?.requests?.storage ?? '',
-      topology: [key, topologyValue],
-    };
+    return { source: { hostPath }, size, topology: [key, topologyValue] };
   }
   const disk = yield* createDisk(name, claim, topologyValue);
   if (disk.error !== '') return { code: disk.code, error: formatRpcError(disk) };

@@ -1,6 +1,8 @@
 import * as v from 'valibot';
 import { choiceSchema } from '../../control-plane/cloud-controller-manager/schema';
 
+const CLASS_HELP = 'write a name such as standard';
+
 /** Schema of a scenario's `storage` section. `storage: csi` is short for `{ driver: csi }`. */
 export const storageSchema = v.pipe(
   v.unknown(),
@@ -12,5 +14,12 @@ export const storageSchema = v.pipe(
       'WaitForFirstConsumer',
     ),
     reclaimPolicy: v.optional(choiceSchema(['Delete', 'Retain']), 'Delete'),
+    className: v.optional(
+      v.pipe(v.string(CLASS_HELP), v.regex(/^[a-z][a-z0-9-]{0,62}$/, CLASS_HELP)),
+    ),
+    otherProvisioners: v.optional(
+      v.array(v.string('write a name such as ebs.csi.aws.com'), 'write a list of provisioners'),
+    ),
+    fileShares: v.optional(v.boolean('write true or false')),
   }),
 );
