@@ -6,6 +6,7 @@ import { hasPodSelector } from '../../sim/control-plane/controller-manager/contr
 import type { Pod, Service } from '../../sim/kube/api/types';
 import type { ClusterWorld } from '../../sim/kube/contract/contract';
 import type { Moment } from '../age';
+import { findRejectedBackend } from '../workloads/rejectedWorkloads';
 import { listSelectedWorkloads } from './serviceFaults';
 import { findClosedPort } from './targetPorts';
 
@@ -17,6 +18,8 @@ export type ServiceSpecFault =
       /** Set if the Service has other ports, which may work. */
       readonly isPartial?: true;
     }
+  // The workload that the Service would select does not exist. `field` may be ''.
+  | { readonly kind: 'workloadRejected'; readonly name: string; readonly field: string }
   | { readonly kind: 'noProvider' };
 
 /**
@@ -32,11 +35,14 @@ export function findRoutingFault(
   if (!hasPodSelector(service) || service.spec.type === 'ExternalName') return null;
   if (selectedPods.length === 0) {
     const index = getIndex();
+    if (listSelectedWorkloads(index, service).length > 0) return null;
+    const rejected = findRejectedBackend(moment.world, service);
+    if (rejected) return { kind: 'workloadRejected', name: rejected.name, field: rejected.field };
     // In a namespace without pods, no selector could match.
     const hasPods = index.objects.some(
       ({ kind, metadata }) => kind === 'Pod' && metadata.namespace === service.metadata.namespace,
     );
-    if (!hasPods || listSelectedWorkloads(index, service).length > 0) return null;
+    if (!hasPods) return null;
     const terms = Object.entries(service.spec.selector ?? {}).map((term) => term.join('='));
     return { kind: 'selectsNothing', name: terms.join(',') };
   }

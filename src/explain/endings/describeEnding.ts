@@ -27,6 +27,7 @@ import { blameComponent, diagnoseNodeLoss } from '../../diagnosis/work-stops/cau
 import { findWorkStops } from '../../diagnosis/work-stops/findWorkStops';
 import { listSchedulableNodes } from '../../diagnosis/work-stops/placement';
 import { isRollingOut } from '../../diagnosis/work-stops/workloads';
+import { listRejectedWorkloads } from '../../diagnosis/workloads/rejectedWorkloads';
 import type { LocalizedText } from '../../i18n/text';
 import { getObjectKey } from '../../sim/kube/api/api';
 import { isReady } from '../../sim/kube/api/conditions';
@@ -354,6 +355,11 @@ function describePodCount(status: Status, outcome: Outcome): Sentence {
   const lacksController = CONTROLLER_IDS.some((id) => isControllerDisabled(status, id));
   if (lacksController || listMissingComponents(status).length > 0)
     return buildSummary('podsReady', { count });
+  const [rejected] = count === 0 ? listRejectedWorkloads(status.world) : [];
+  if (rejected)
+    return buildSummary('noPodsBecause', {
+      cause: describeObstacle({ kind: 'workloadRejected', ...rejected }),
+    });
   return describeLostInstances(status) ?? buildSummary(count === 0 ? 'noPods' : 'ready', { count });
 }
 

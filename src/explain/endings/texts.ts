@@ -66,6 +66,10 @@ export const buildSummary = defineSentences('ending', 'ink', {
     en: 'The control plane works, and has no pod to run.',
     ko: '컨트롤 플레인은 동작하고, 실행할 파드는 없어요.',
   },
+  noPodsBecause: {
+    en: '{cause}, so there is no pod to run.',
+    ko: '{cause} 실행할 파드가 없어요.',
+  },
   replaced: {
     plural: 'replaced',
     en: '[A new pod has|{replaced} new pods have] replaced the deleted [one|ones], so {ready} Ready.',

@@ -10,6 +10,7 @@ import {
 } from '../../diagnosis/services/serviceFaults';
 import { findAddressFault } from '../../diagnosis/services/specFaults';
 import type { ClosedPort } from '../../diagnosis/services/targetPorts';
+import { findRejectedBackend } from '../../diagnosis/workloads/rejectedWorkloads';
 import {
   getObjectId,
   type WorkloadObject,
@@ -112,10 +113,13 @@ function describeEmptySelection(
     .map((pair) => pair.join('='))
     .join(',');
   const command = `kubectl get pods -l ${selector}${formatNamespaceFlag(service.metadata.namespace ?? '')}`;
+  const rejected = findRejectedBackend(scope.world, service);
   return {
     id: `unused:${subject}`,
     subject,
-    text: WHY_TEXTS.selectsNothing(selector, closestLabel),
+    text: rejected
+      ? WHY_TEXTS.backendRejected(rejected.name, rejected.field)
+      : WHY_TEXTS.selectsNothing(selector, closestLabel),
     evidence: isEnding ? undefined : { command, shows: 'No resources found' },
     listSuspects: () => suspectSelection(scope, service),
   };

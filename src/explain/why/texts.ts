@@ -512,6 +512,12 @@ const OBJECT_TEXTS = {
         ko: `가장 비슷한 파드에는 \`${nearest}\` 레이블이 있어요.`,
       },
     ),
+  backendRejected: (name: string, field: string) =>
+    stateCause(
+      field === ''
+        ? buildCause('workloadRejected', { name })
+        : buildCause('fieldRejected', { name, field: asCode(field) }),
+    ),
   wrongTargetPort: (name: string, port: string) => ({
     en: `Service \`${name}\` forwards to port \`${port}\`, on which its pods do not listen.`,
     ko: `\`${name}\` 서비스가 파드가 열지 않은 \`${port}\` 포트로 요청을 보내요.`,

@@ -66,6 +66,14 @@ export const buildCause = defineSentences('cause', 'ink', {
     en: 'the selector {name} matches no pod',
     ko: '{name} 셀렉터에 맞는 파드가 없어서',
   },
+  workloadRejected: {
+    en: 'the manifest of the {name} was rejected',
+    ko: '{name} 매니페스트가 거부돼서',
+  },
+  fieldRejected: {
+    en: 'the {name} was rejected for its field {field}',
+    ko: '{name} 매니페스트가 {field} 필드 때문에 거부돼서',
+  },
   portClosed: {
     en: 'the pods do not listen on port {name}',
     ko: '파드가 {name}번 포트에서 요청을 받지 않아서',

@@ -69,6 +69,10 @@ export function describeObstacle(obstacle: Obstacle): Sentence {
     case 'objectMissing':
     case 'sharedTarget':
       return buildCause(obstacle.kind, obstacle);
+    case 'workloadRejected':
+      return obstacle.field === ''
+        ? buildCause('workloadRejected', obstacle)
+        : buildCause('fieldRejected', obstacle);
     case 'keyMissing':
       return buildCause(obstacle.kind, obstacle);
     case 'portMissing':

@@ -48,7 +48,7 @@ function findApplyPath(
 }
 
 /** Whether the error is caused by the object rather than by the cluster's current condition. */
-function isObjectError({ status, text }: CommandError): boolean {
+export function isObjectError({ status, text }: CommandError): boolean {
   const { code = 0 } = status ?? {};
   return status === null ? !isConnectionError(text) : code >= 400 && code < 500;
 }
@@ -62,7 +62,7 @@ interface FieldError {
  * Lists every field that an error names, with the server's or kubectl's message. An error without
  * fields applies to the whole object.
  */
-function getFieldErrors({ status, text }: CommandError): readonly FieldError[] {
+export function getFieldErrors({ status, text }: CommandError): readonly FieldError[] {
   const message = status === null ? summarizeClientError(text) : (status.message ?? '');
   const { causes = [] } = status?.details ?? {};
   // Each message is prefixed with the name of the invalid object.
