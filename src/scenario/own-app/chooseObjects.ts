@@ -1,14 +1,20 @@
 /** Chooses the objects to apply from an app's documents, and says what was left out and why. */
 
+import { groupByKey, sumBy } from '../../sim/base/kernel/lists';
+import { MAX_MANIFESTS } from '../../sim/clients/kubectl/schema';
 import type { Manifest } from '../../sim/kube/api/types';
 import { findFieldLine, type ManifestDocument } from '../read/manifestDocuments';
 import { readDocument } from '../read/readDocument';
 import { APP_LIMITS } from './appLimits';
 import { createAppScenario, OBJECTS_PATH } from './appScenario';
+import { addMissingKeys, isStandInFile } from './missingObjects';
+import { listOperatorObjects } from './operatorObjects';
+import { type ExportSummary, listParsed, readExport } from './readExport';
+import { createSuppliedObjects, isSupplied } from './suppliedObjects';
 import {
-  DNS_LABEL,
   getField,
   getNamespace,
+  getObjectId,
   listWorkloads,
   REPLICATED_KINDS,
   WORKLOAD_KINDS,
@@ -26,7 +32,7 @@ export interface AppProblem {
 
 export interface AppObject {
   readonly manifest: Manifest;
-  /** Null for a namespace that was added. */
+  /** Null for an object that was supplied. */
   readonly source: ManifestDocument | null;
 }
 
@@ -42,10 +48,13 @@ export interface ChosenObjects {
   /** Warns of text that may have been parsed differently than the user intended. */
   readonly warnings: readonly AppProblem[];
   readonly duplicates: readonly Duplicate[];
+  /** Null if no object is from a cluster. */
+  readonly exported: ExportSummary | null;
+  /** These are left out, because their operators do not run here. */
+  readonly operatorObjects: readonly ManifestDocument[];
   readonly exceededLimit: keyof typeof APP_LIMITS | null;
 }
 
-const BUILT_IN_NAMESPACES = ['default', 'kube-system', 'kube-public', 'kube-node-lease'];
 const FIRST_KINDS = ['Namespace', 'CustomResourceDefinition'];
 
 export const NO_OBJECTS: ChosenObjects = {
@@ -53,41 +62,55 @@ export const NO_OBJECTS: ChosenObjects = {
   problems: [],
   warnings: [],
   duplicates: [],
+  exported: null,
+  operatorObjects: [],
   exceededLimit: null,
 };
 
-export function chooseObjects(documents: readonly ManifestDocument[]): ChosenObjects {
-  const problems = documents.flatMap(findShapeProblem);
-  const copies = new Map<string, ManifestDocument[]>();
-  for (const document of documents.filter((item) => findShapeProblem(item).length === 0)) {
-    const group = copies.get(getIdentity(document)) ?? [];
-    group.push(document);
-    copies.set(getIdentity(document), group);
-  }
-  if (copies.size > APP_LIMITS.objects) return { ...NO_OBJECTS, exceededLimit: 'objects' };
-  const choices = [...copies.values()].flatMap(chooseCopy);
-  const written = choices.flatMap(({ used }) =>
-    used.manifest ? { manifest: used.manifest, source: used } : [],
+export function chooseObjects(all: readonly ManifestDocument[]): ChosenObjects {
+  const problems = all.flatMap(findShapeProblem);
+  const { documents, summary } = readExport(all.filter((it) => findShapeProblem(it).length === 0));
+  const operatorObjects = listOperatorObjects(listParsed(documents));
+  const leftOut = new Set<Manifest | null>(operatorObjects);
+  const copies = groupByKey(
+    documents.filter(({ manifest }) => !leftOut.has(manifest)),
+    getIdentity,
   );
-  const pods = listWorkloads(written.map(({ manifest }) => manifest));
-  if (pods.reduce((total, { replicas }) => total + replicas, 0) > APP_LIMITS.pods)
-    return { ...NO_OBJECTS, exceededLimit: 'pods' };
+  const choices = [...copies.values()].flatMap(chooseCopy);
+  const written = choices.map(({ object }) => object);
+  const exceededLimit = findExceededLimit(written.map(({ manifest }) => manifest));
+  if (exceededLimit !== null) return { ...NO_OBJECTS, exceededLimit };
   const accepted = written.filter((object) => {
     const refusals = findValidationProblems(object);
     problems.push(...refusals);
     return refusals.length === 0;
   });
+  const supplied = createSuppliedObjects(
+    accepted.map(({ manifest }) => manifest),
+    operatorObjects,
+  ).map((manifest) => ({ manifest, source: null }));
+  const objects = [...supplied, ...accepted];
+  if (objects.length > MAX_MANIFESTS) return { ...NO_OBJECTS, exceededLimit: 'objects' };
   return {
-    ...NO_OBJECTS,
-    objects: [...createMissingNamespaces(accepted), ...accepted].toSorted(
-      (a, b) => getApplyOrder(a) - getApplyOrder(b),
-    ),
+    objects: objects.toSorted((a, b) => getApplyOrder(a) - getApplyOrder(b)),
     problems,
     warnings: documents.flatMap(({ file, title, warnings }) =>
       warnings.map((warning) => ({ file, title, ...warning })),
     ),
-    duplicates: choices.filter(({ dropped }) => dropped.length > 0),
+    duplicates: choices.flatMap(({ object: { source }, dropped }) =>
+      source && dropped.length > 0 ? { used: source, dropped } : [],
+    ),
+    exported: summary,
+    operatorObjects: documents.filter(({ manifest }) => leftOut.has(manifest)),
+    exceededLimit: null,
   };
+}
+
+/** Supplied objects do not count, because a link's objects include them. */
+function findExceededLimit(manifests: readonly Manifest[]): ChosenObjects['exceededLimit'] {
+  if (manifests.filter((it) => !isSupplied(it)).length > APP_LIMITS.objects) return 'objects';
+  const pods = sumBy(listWorkloads(manifests), ({ replicas }) => replicas);
+  return pods > APP_LIMITS.pods ? 'pods' : null;
 }
 
 function findShapeProblem(document: ManifestDocument): AppProblem[] {
@@ -115,15 +138,21 @@ function getIdentity({ manifest, file, line }: ManifestDocument): string {
 
 /**
  * Chooses among duplicates. The last one wins, as with `kubectl apply`, except that a complete
- * object beats a patch, and a Deployment beats an older kind.
+ * object beats a patch, and a Deployment beats an older kind. A stand-in only fills in what the
+ * chosen one lacks.
  */
-function chooseCopy(copies: readonly ManifestDocument[]): Duplicate[] {
+function chooseCopy(all: readonly ManifestDocument[]) {
   function getRank({ manifest }: ManifestDocument): number {
     const isWhole = getField(manifest, 'spec', 'selector') !== undefined;
     return (isWhole ? 2 : 0) + (manifest?.kind === 'Deployment' ? 1 : 0);
   }
-  const used = copies.toSorted((a, b) => getRank(a) - getRank(b)).at(-1);
-  return used ? [{ used, dropped: copies.filter((copy) => copy !== used) }] : [];
+  const standIns = all.filter(({ file }) => isStandInFile(file));
+  const copies = all.filter(({ file }) => !isStandInFile(file));
+  const source = copies.toSorted((a, b) => getRank(a) - getRank(b)).at(-1) ?? standIns[0];
+  if (!source?.manifest) return [];
+  const manifest = listParsed(standIns).reduce(addMissingKeys, source.manifest);
+  const object: AppObject = { manifest, source };
+  return [{ object, dropped: copies.filter((copy) => copy !== source) }];
 }
 
 /**
@@ -138,18 +167,6 @@ function findValidationProblems(object: AppObject): AppProblem[] {
     message,
     hint: fix,
   }));
-}
-
-function createMissingNamespaces(objects: readonly AppObject[]): AppObject[] {
-  const declared = objects.flatMap(({ manifest }) =>
-    manifest.kind === 'Namespace' ? [getField(manifest, 'metadata', 'name')] : [],
-  );
-  return [...new Set(objects.map(({ manifest }) => getNamespace(manifest)))]
-    .filter((name) => DNS_LABEL.test(name) && ![...BUILT_IN_NAMESPACES, ...declared].includes(name))
-    .map((name) => ({
-      manifest: { apiVersion: 'v1', kind: 'Namespace', metadata: { name } },
-      source: null,
-    }));
 }
 
 /**
@@ -174,4 +191,22 @@ export function locateInApp({ objects }: ChosenObjects, path: readonly (string |
   const isInObjects = OBJECTS_PATH.every((key, i) => path[i] === key);
   const [index, ...field] = path.slice(OBJECTS_PATH.length);
   return locateInObject(isInObjects ? objects[Number(index)] : undefined, field);
+}
+
+/**
+ * Returns the app with the objects that a run applies. These differ from those of its files if an
+ * earlier release has written the run.
+ */
+export function withAppliedObjects<App extends ChosenObjects>(
+  app: App,
+  applied: readonly Manifest[],
+): App {
+  const sources = new Map(
+    app.objects.map(({ manifest, source }) => [getObjectId(manifest), source]),
+  );
+  const objects = applied.map((manifest) => ({
+    manifest,
+    source: sources.get(getObjectId(manifest)) ?? null,
+  }));
+  return { ...app, objects };
 }

@@ -11,7 +11,9 @@ export type NodeLabels = ReadonlyMap<string, string | null>;
 
 export interface LabelNeeds {
   readonly labels: NodeLabels;
-  readonly zone: string | null;
+  readonly zones: readonly string[];
+  /** The values of `kubernetes.io/hostname` that it asks for. */
+  readonly hosts: readonly string[];
   /** Labels that no node can be given, as `key=value` or `key`. */
   readonly refused: readonly string[];
 }
@@ -22,16 +24,17 @@ interface Requirement {
   readonly values: readonly string[];
 }
 
-const HOSTNAME_LABEL = 'kubernetes.io/hostname';
+export const HOSTNAME_LABEL = 'kubernetes.io/hostname';
 export const ARCH_LABEL = 'kubernetes.io/arch';
 export const DEFAULT_ARCH = 'amd64';
 const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
 const ZONE_LABELS: readonly string[] = PROVIDER_NODE_LABELS.zone;
 const ZONE_NAME = /^[a-z][a-z0-9-]{0,31}$/;
-/** The labels that only the kubelet sets, with the values that they can have here. */
+export const NODE_NAME = /^node-[a-z]$/;
+/** The labels that every node has, with the values that they can have here. */
 const FIXED_LABELS: ReadonlyMap<string, RegExp> = new Map([
   ['kubernetes.io/os', /^linux$/],
-  [HOSTNAME_LABEL, /^node-[a-z]$/],
+  [HOSTNAME_LABEL, /./],
 ]);
 /** Maps deprecated node labels to the current labels from which a node copies them. */
 const SUCCESSORS: ReadonlyMap<string, string> = new Map([
@@ -43,20 +46,34 @@ const SUCCESSORS: ReadonlyMap<string, string> = new Map([
 const CONTROL_PLANE_ROLE = /^node-role\.kubernetes\.io\/(control-plane|master)$/;
 
 /**
- * Reads the node labels that a workload requires. If its node affinity has several terms, uses the
- * first that can be met.
+ * Reads the node labels that a workload and its volumes require. It gets the labels of its first
+ * volume, and the zones and hosts of all.
  */
-export function readLabelNeeds({ podSpec }: Workload): LabelNeeds {
-  const selector = readLabels(podSpec.nodeSelector);
+export function readLabelNeeds({ podSpec, volumeTerms }: Workload): LabelNeeds {
   const terms = getField(podSpec, 'affinity', 'nodeAffinity', REQUIRED, 'nodeSelectorTerms');
-  const choices = toList(terms).map((term) => toNeeds([...readExpressions(term), ...selector]));
+  const own = chooseTerm(toList(terms), readLabels(podSpec.nodeSelector));
+  const volumes = volumeTerms.map((choices) => chooseTerm(choices, []));
+  const { nodeName } = podSpec;
+  const isElsewhere = typeof nodeName === 'string' && nodeName !== '' && !NODE_NAME.test(nodeName);
+  return {
+    labels: new Map([...(volumes[0]?.labels ?? []), ...own.labels]),
+    zones: [own, ...volumes].flatMap(({ zones }) => zones),
+    hosts: [own, ...volumes].flatMap(({ hosts }) => hosts),
+    refused: [...own.refused, ...(isElsewhere ? [`nodeName=${nodeName}`] : [])],
+  };
+}
+
+/** Uses the first term that can be met. */
+function chooseTerm(terms: readonly unknown[], selector: readonly Requirement[]): LabelNeeds {
+  const choices = terms.map((term) => toNeeds([...readExpressions(term), ...selector]));
   return choices.find(({ refused }) => refused.length === 0) ?? choices[0] ?? toNeeds(selector);
 }
 
 function toNeeds(requirements: readonly Requirement[]): LabelNeeds {
   const labels = new Map<string, string | null>();
   const refused: string[] = [];
-  let zone: string | null = null;
+  const zones: string[] = [];
+  const hosts: string[] = [];
   for (const requirement of requirements) {
     const { operator, values } = requirement;
     const key = SUCCESSORS.get(requirement.key) ?? requirement.key;
@@ -68,12 +85,13 @@ function toNeeds(requirements: readonly Requirement[]): LabelNeeds {
       if (operator !== 'In') continue;
       const possible = values.find((it) => (isZone ? ZONE_NAME : FIXED_LABELS.get(key))?.test(it));
       if (possible === undefined) refused.push(`${requirement.key}=${value}`);
-      else if (isZone) zone = possible;
+      else if (isZone) zones.push(possible);
+      else if (key === HOSTNAME_LABEL) hosts.push(possible);
     } else if (CONTROL_PLANE_ROLE.test(key)) {
       if (value !== null) refused.push(key);
     } else labels.set(key, value);
   }
-  return { labels, zone, refused };
+  return { labels, zones, hosts, refused };
 }
 
 /** Returns a value that meets the requirement, or null if the label's absence does. */
@@ -144,6 +162,7 @@ function countDomains(
       ...readLabels(getField(labelSelector, 'matchLabels')),
       ...readExpressions(labelSelector),
     ]);
+  if (selectors.length === 0) return 0;
   const avoided = all.filter(({ labels }) =>
     selectors.some((selector) => selector.every((requirement) => matches(requirement, labels))),
   );

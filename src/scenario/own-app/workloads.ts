@@ -1,6 +1,7 @@
 /** Reads pods from manifests that the API server has not checked yet. */
 
-import { asFields } from '../../sim/base/kernel/json';
+import { asFields, type Fields } from '../../sim/base/kernel/json';
+import { groupByKey } from '../../sim/base/kernel/lists';
 import { isExtendedResource } from '../../sim/kube/api/helpers/podRequests';
 import { checkQualifiedName } from '../../sim/kube/api/nameRules';
 import { toMilliValue, toWholeUnits } from '../../sim/kube/api/quantity';
@@ -27,6 +28,8 @@ export interface Workload {
   readonly requests: Resources;
   /** Its requests for GPUs, huge pages and the like, in whole units. */
   readonly extended: Readonly<Record<string, number>>;
+  /** The node selector terms of each of the app's PersistentVolumes that its claims may get. */
+  readonly volumeTerms: readonly (readonly unknown[])[];
 }
 
 export const REPLICATED_KINDS = [
@@ -36,6 +39,7 @@ export const REPLICATED_KINDS = [
   'ReplicationController',
 ];
 export const WORKLOAD_KINDS = [...REPLICATED_KINDS, 'DaemonSet', 'Job', 'CronJob', 'Pod'];
+export const BUILT_IN_NAMESPACES = ['default', 'kube-system', 'kube-public', 'kube-node-lease'];
 const HUGE_PAGES = /^hugepages-\d+[KMG]i$/;
 export const DNS_LABEL = /^[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?$/;
 
@@ -47,12 +51,42 @@ export function getNamespace(manifest: Manifest): string {
   return String(getField(manifest, 'metadata', 'namespace') || 'default');
 }
 
+export function getName(object: unknown): string {
+  return String(getField(object, 'metadata', 'name') ?? '');
+}
+
+/** Such as `Secret/default/login`. */
+export function getObjectId(manifest: Manifest): string {
+  return `${manifest.kind}/${getNamespace(manifest)}/${getName(manifest)}`;
+}
+
+/** Returns null for an object that makes no pods. */
+export function getPodSpecPath({ kind }: Manifest): readonly string[] | null {
+  if (!WORKLOAD_KINDS.includes(String(kind))) return null;
+  if (kind === 'Pod') return ['spec'];
+  return [...(kind === 'CronJob' ? ['spec', 'jobTemplate'] : []), 'spec', 'template', 'spec'];
+}
+
+export function listContainers({ containers, initContainers }: Workload['podSpec']): Fields[] {
+  return [...toList(containers), ...toList(initContainers)].map(asFields);
+}
+
+/** The LimitRanges and PersistentVolumes among the manifests count too. */
 export function listWorkloads(manifests: readonly Manifest[]): Workload[] {
+  const limitRanges = groupByKey(
+    manifests.filter(({ kind }) => kind === 'LimitRange'),
+    getNamespace,
+  );
+  const listVolumeTerms = createVolumeLookup(manifests);
   return manifests.flatMap((manifest): Workload[] => {
     const kind = String(manifest.kind);
-    if (!WORKLOAD_KINDS.includes(kind)) return [];
+    const podPath = getPodSpecPath(manifest);
+    if (podPath === null) return [];
     const spec = getField(manifest, 'spec', ...(kind === 'CronJob' ? ['jobTemplate', 'spec'] : []));
-    const pod = asFields(kind === 'Pod' ? spec : getField(spec, 'template', 'spec'));
+    const pod = asFields(getField(manifest, ...podPath));
+    const ranges = limitRanges.get(getNamespace(manifest)) ?? [];
+    const getTotal = (resource: string) =>
+      sumRequests(pod, resource, findDefaultRequest(ranges, resource));
     const isJob = kind.endsWith('Job');
     const count = getField(spec, isJob ? 'parallelism' : 'replicas');
     const isPerNode = kind === 'DaemonSet';
@@ -66,10 +100,11 @@ export function listWorkloads(manifests: readonly Manifest[]): Workload[] {
         replicas: typeof count === 'number' && count >= 0 ? Math.floor(count) : 1,
         isPerNode,
         staysReady: !ends,
-        requests: { cpu: sumRequests(pod, 'cpu'), memory: sumRequests(pod, 'memory') },
+        requests: { cpu: getTotal('cpu'), memory: getTotal('memory') },
         extended: Object.fromEntries(
-          listExtendedResources(pod).map((name) => [name, sumRequests(pod, name)]),
+          listExtendedResources(pod).map((name) => [name, getTotal(name)]),
         ),
+        volumeTerms: listVolumeTerms(manifest, pod),
       },
     ];
   });
@@ -79,21 +114,56 @@ export function listWorkloads(manifests: readonly Manifest[]): Workload[] {
  * Lists a pod's extended resources and huge pages. Reads only the limits, because the API server
  * rejects such a resource without one.
  */
-function listExtendedResources({ containers, initContainers }: Workload['podSpec']): string[] {
-  return [...toList(containers), ...toList(initContainers)]
+function listExtendedResources(pod: Workload['podSpec']): string[] {
+  return listContainers(pod)
     .flatMap((container) => Object.keys(asFields(getField(container, 'resources', 'limits'))))
     .filter((name) => isExtendedResource(name) || HUGE_PAGES.test(name))
     .filter((name) => checkQualifiedName(name).length === 0);
 }
 
+/** Returns a function that finds a workload's `volumeTerms`. */
+function createVolumeLookup(manifests: readonly Manifest[]) {
+  const getClass = (object: unknown) => String(getField(object, 'spec', 'storageClassName') ?? '');
+  const getTerms = (volume: Manifest) =>
+    toList(getField(volume, 'spec', 'nodeAffinity', 'required', 'nodeSelectorTerms'));
+  const pinned = manifests.filter(
+    (it) => it.kind === 'PersistentVolume' && getTerms(it).length > 0,
+  );
+  const volumesByClass = groupByKey(pinned, getClass);
+  const byId = new Map(manifests.map((manifest) => [getObjectId(manifest), manifest]));
+  return (workload: Manifest, pod: Fields): Workload['volumeTerms'] => {
+    const named = toList(pod.volumes)
+      .map((volume) => getField(volume, 'persistentVolumeClaim', 'claimName'))
+      .map((name) => byId.get(`PersistentVolumeClaim/${getNamespace(workload)}/${name}`))
+      .filter((claim) => claim !== undefined);
+    const claims = [...named, ...toList(getField(workload, 'spec', 'volumeClaimTemplates'))];
+    const classes = [...new Set(claims.map(getClass))];
+    return classes.flatMap((name) => volumesByClass.get(name) ?? []).map(getTerms);
+  };
+}
+
 /**
- * Returns a pod's total request. A missing request defaults to the limit. Init containers other
- * than sidecars run one at a time, so they are not added up.
+ * Returns what a LimitRange makes a container request. The API server fills in a missing
+ * `defaultRequest` from `default`, `max` or `min` (SetDefaults_LimitRangeItem).
  */
-function sumRequests(pod: unknown, resource: string): number {
+function findDefaultRequest(limitRanges: readonly Manifest[], resource: string): unknown {
+  return limitRanges
+    .flatMap((range) => toList(getField(range, 'spec', 'limits')))
+    .filter((item) => getField(item, 'type') === 'Container')
+    .flatMap((item) =>
+      ['defaultRequest', 'default', 'max', 'min'].map((field) => getField(item, field, resource)),
+    )
+    .find((amount) => amount !== undefined);
+}
+
+/**
+ * Returns a pod's total request. A missing request defaults to the limit, and else to that of the
+ * namespace. Init containers other than sidecars run one at a time, so they are not added up.
+ */
+function sumRequests(pod: unknown, resource: string, defaultRequest: unknown): number {
   function getRequest(owner: unknown): number {
     const read = (field: string) => getField(owner, 'resources', field, resource);
-    const amount = read('requests') ?? read('limits');
+    const amount = read('requests') ?? read('limits') ?? (owner === pod ? 0 : defaultRequest);
     if (typeof amount !== 'string' && typeof amount !== 'number') return 0;
     return Math.max(0, (resource === 'cpu' ? toMilliValue : toWholeUnits)(String(amount)));
   }

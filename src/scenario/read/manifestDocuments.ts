@@ -99,10 +99,22 @@ export function* parseManifestDocuments(source: ManifestFile): Generator<Manifes
     const places = new Map(new Map(position.children).get('items')?.children);
     if (Array.isArray(items))
       yield* items.map((item, i) =>
-        createDocument(item, places.get(i) ?? position, places.get(i + 1)?.offset ?? end),
+        createDocument(
+          withItemKind(item, Object(value)),
+          places.get(i) ?? position,
+          places.get(i + 1)?.offset ?? end,
+        ),
       );
     else yield createDocument(value, position, end);
   }
+}
+
+/** The API server writes a list such as a PodList without the kind and version of its items. */
+function withItemKind(item: unknown, { apiVersion, kind }: Manifest): unknown {
+  const isBare = isJsonObject(item) && item.kind === undefined && item.apiVersion === undefined;
+  return isBare && kind !== 'List'
+    ? { apiVersion, kind: String(kind).slice(0, -4), ...item }
+    : item;
 }
 
 function* walkFieldLines(

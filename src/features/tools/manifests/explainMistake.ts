@@ -159,6 +159,13 @@ const EXPLANATIONS: readonly (readonly [pattern: RegExp, text: LocalizedText])[]
     },
   ],
   [
+    /metadata\.annotations: Too long/,
+    {
+      en: 'Annotations hold 256 KiB, and kubectl apply copies the whole object into one. Use kubectl create or kubectl apply --server-side.',
+      ko: '어노테이션은 256 KiB까지인데 kubectl apply는 오브젝트 전체를 어노테이션에 복사해요. kubectl create나 kubectl apply --server-side를 써 주세요.',
+    },
+  ],
+  [
     /quantities must match/,
     {
       en: 'A quantity has a wrong unit. Write CPU like 500m, and memory like 128Mi.',

@@ -2,6 +2,8 @@
 
 import * as v from 'valibot';
 
+export const MAX_MANIFESTS = 500;
+
 /**
  * Manifests in `kubectl apply` format. kubectl and the API server validate them during the run, so
  * an invalid one does not block the others, as with a real file.
@@ -11,7 +13,7 @@ export const manifests = v.pipe(
     v.record(v.string(), v.unknown(), 'write a manifest: { apiVersion: v1, kind: Pod, … }'),
     'write a list of manifests, or append them to the scenario, each after a line with ---',
   ),
-  v.maxLength(500, 'use at most 500 objects'),
+  v.maxLength(MAX_MANIFESTS, `use at most ${MAX_MANIFESTS} objects`),
 );
 
 /** The longest path or token. Node accepts no longer one, so every served request can be saved. */

@@ -225,8 +225,7 @@ describe('the nodes meet what pods require', () => {
       { refused: [], gaps: [] },
       'en',
     );
-    expect(notes.slice(1, 5).map(({ text }) => text)).toEqual([
-      expect.stringMatching(/^Calls between your pods are not simulated/),
+    expect(notes.slice(1, 4).map(({ text }) => text)).toEqual([
       expect.stringMatching(/^a requires kubernetes.io\/os=windows, which no node can be given/),
       expect.stringMatching(/require: disk=ssd$/),
       expect.stringMatching(/request: nvidia.com\/gpu=5$/),

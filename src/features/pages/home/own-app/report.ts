@@ -1,13 +1,21 @@
 /** Builds the report on a user's own app: the mistakes in its files, and what its run assumes. */
 
 import type { Lang } from '../../../../i18n/text';
+import { assignHostNames } from '../../../../scenario/own-app/appCluster';
+import { OBJECTS_PATH } from '../../../../scenario/own-app/appScenario';
 import { type AppProblem, locateInApp } from '../../../../scenario/own-app/chooseObjects';
+import { chooseStorage } from '../../../../scenario/own-app/claims';
+import { isTooLargeToApply } from '../../../../scenario/own-app/largeObjects';
+import { listMissingObjects, writeStandInFile } from '../../../../scenario/own-app/missingObjects';
+import { listNodeContents } from '../../../../scenario/own-app/nodeContents';
 import { readLabelNeeds } from '../../../../scenario/own-app/placementNeeds';
 import type { App } from '../../../../scenario/own-app/readApp';
 import { listServices } from '../../../../scenario/own-app/services';
-import { sizeCluster } from '../../../../scenario/own-app/sizeCluster';
-import { getField, getNamespace, listWorkloads } from '../../../../scenario/own-app/workloads';
-import type { ManifestDocument } from '../../../../scenario/read/manifestDocuments';
+import { DEFAULT_MAX_PODS, sizeCluster } from '../../../../scenario/own-app/sizeCluster';
+import { isSupplied } from '../../../../scenario/own-app/suppliedObjects';
+import { getName, getNamespace, listWorkloads } from '../../../../scenario/own-app/workloads';
+import type { ManifestDocument, ManifestFile } from '../../../../scenario/read/manifestDocuments';
+import { groupByKey } from '../../../../sim/base/kernel/lists';
 import type { RefusedInput } from '../../../../sim/kube/contract/contract';
 import { explainMistake } from '../../../tools/manifests/explainMistake';
 import { listManifests } from './appFiles';
@@ -21,6 +29,8 @@ export interface ReportItem {
   readonly command?: string;
   /** Similar cases, which the text summarizes. */
   readonly cases?: readonly ReportItem[];
+  /** A file that solves this problem and those of its kind before it, once the app has it. */
+  readonly addition?: { readonly label: string; readonly file: ManifestFile };
 }
 
 export interface Report {
@@ -56,10 +66,7 @@ export function createReport(app: App, { refused, gaps }: RunFindings, lang: Lan
       : explainMistake(problem, lang) || problem.hint || texts.defaultFix,
   });
   const formatPlace = ({ file, line }: ManifestDocument): string => `${file}:${line}`;
-  function formatNames(names: readonly string[]): string {
-    const rest = names.length - MAX_NAMES;
-    return names.slice(0, MAX_NAMES).join(', ') + (rest > 0 ? ` ${texts.more(rest)}` : '');
-  }
+  const formatNames = (names: readonly string[]) => formatList(names, lang);
   const tools = app.sources.map(({ tool, file, command }) => ({
     text: texts.tools[tool](file),
     command,
@@ -72,9 +79,11 @@ export function createReport(app: App, { refused, gaps }: RunFindings, lang: Lan
     ...(app.exceededLimit === null ? [] : [{ text: texts.limits[app.exceededLimit] }]),
     ...app.problems.map(toProblem),
     ...refused.map(({ path, message }) => toProblem({ ...locateInApp(app, path), message })),
+    ...describeMissingObjects(app, lang),
   ];
-  if (app.objects.length === 0) return { problems: [...problems, ...tools, ...skipped], notes: [] };
-  const added = app.objects.filter(({ source }) => source === null);
+  const leftOut = describeLeftOutObjects(app, lang).map((text) => ({ text }));
+  if (app.objects.length === 0)
+    return { problems: [...problems, ...leftOut, ...tools, ...skipped], notes: [] };
   function toNote(gap: RefusedInput): ReportItem {
     const fix = isUnknownImage(gap) ? texts.unknownImageFix : gap.fix;
     const message = SCENARIO_FIELD.test(fix) ? gap.message : `${gap.message}; ${fix}`;
@@ -85,24 +94,95 @@ export function createReport(app: App, { refused, gaps }: RunFindings, lang: Lan
   }));
   const secrets = listManifests(app)
     .filter(({ kind }) => kind === 'Secret')
-    .map((secret) => String(getField(secret, 'metadata', 'name')));
+    .map(getName);
   const notes = [
     { text: texts.noPrograms },
-    { text: texts.noCalls },
+    ...leftOut,
     ...(secrets.length > 0 ? [{ text: texts.madeUpSecrets(formatNames(secrets)) }] : []),
-    ...[...describeNamespace(app, lang), ...describeNodes(app, lang)].map((text) => ({ text })),
+    ...[
+      ...describeNamespace(app, lang),
+      ...describeNodes(app, lang),
+      ...describeSupplies(app, lang),
+    ].map((text) => ({ text })),
     ...(listServices(listManifests(app)).length === 0 ? [{ text: texts.noService }] : []),
     ...groupUnderSummary(texts.unknownImages, gaps.filter(isUnknownImage).map(toNote)),
     ...gaps.filter((gap) => !isUnknownImage(gap)).map(toNote),
     ...app.warnings.map(toItem),
-    ...added.map(({ manifest }) => ({
-      text: texts.addedNamespace(String(getField(manifest, 'metadata', 'name'))),
-    })),
+    ...listManifests(app)
+      .filter(isTooLargeToApply)
+      .map((manifest) => ({ text: texts.largeObject(`${manifest.kind} ${getName(manifest)}`) })),
     ...tools,
     ...skipped,
     ...groupUnderSummary(texts.duplicates, duplicates),
   ];
   return { problems, notes };
+}
+
+function formatList(names: readonly string[], lang: Lang): string {
+  const rest = names.length - MAX_NAMES;
+  const more = rest > 0 ? ` ${OWN_APP_TEXTS[lang].more(rest)}` : '';
+  return names.slice(0, MAX_NAMES).join(', ') + more;
+}
+
+/** The last item has the advice and the stand-ins for all. */
+function describeMissingObjects(app: App, lang: Lang): ReportItem[] {
+  const texts = OWN_APP_TEXTS[lang];
+  const missing = listMissingObjects(listManifests(app));
+  const remedy = {
+    fix: app.exported ? texts.missingInExportFix : texts.missingFix,
+    addition: { label: texts.addStandIns(missing.length), file: writeStandInFile(missing) },
+  };
+  return missing.map(({ kind, name, keys, user }, i) => {
+    const { file, line, title } = locateInApp(app, [...OBJECTS_PATH, user.index, ...user.path]);
+    const needed = `${kind} ${name}`;
+    return {
+      text:
+        keys.length > 0
+          ? texts.missingKeys(title, needed, keys.length, formatList(keys, lang))
+          : texts.missingObject(title, needed),
+      ...(file !== '' && { place: { file, line } }),
+      ...(i === missing.length - 1 && remedy),
+    };
+  });
+}
+
+/** Says what was left out although it is no mistake. */
+function describeLeftOutObjects({ exported, operatorObjects }: App, lang: Lang): string[] {
+  const texts = OWN_APP_TEXTS[lang];
+  const titles = operatorObjects.map(({ title }) => title);
+  return [
+    ...(exported ? [texts.exported(exported.droppedCount)] : []),
+    ...(exported?.rebuilt.length ? [texts.rebuilt(formatList(exported.rebuilt, lang))] : []),
+    ...(titles.length > 0 ? [texts.operatorObjects(formatList(titles, lang))] : []),
+  ];
+}
+
+/** Lists what the cluster was given because the app takes it for granted. */
+function describeSupplies(app: App, lang: Lang): string[] {
+  const texts = OWN_APP_TEXTS[lang];
+  const manifests = listManifests(app);
+  const supplied = groupByKey(
+    app.objects
+      .filter(
+        ({ manifest, source }) =>
+          isSupplied(manifest) || (!source && manifest.kind === 'Namespace'),
+      )
+      .map(({ manifest }) => manifest),
+    ({ kind }) => String(kind),
+  );
+  const { otherProvisioners = [], fileShares } = chooseStorage(manifests);
+  const { images, paths } = listNodeContents(manifests);
+  const noteIfAny = (format: (names: string) => string, names: readonly string[]) =>
+    names.length > 0 ? [format(formatList(names, lang))] : [];
+  return [
+    ...Object.entries(texts.supplied).flatMap(([kind, format]) =>
+      noteIfAny(format, supplied.get(kind)?.map(getName) ?? []),
+    ),
+    ...noteIfAny(texts.otherProvisioners, otherProvisioners),
+    ...(fileShares ? [texts.fileShares] : []),
+    ...noteIfAny(texts.nodeImages, images),
+    ...noteIfAny(texts.nodePaths, paths),
+  ];
 }
 
 /**
@@ -122,7 +202,8 @@ function describeNamespace(app: App, lang: Lang): string[] {
 function describeNodes(app: App, lang: Lang): string[] {
   const texts = OWN_APP_TEXTS[lang];
   const workloads = listWorkloads(listManifests(app));
-  const { pools, extended } = sizeCluster(workloads);
+  const { pools, extended, hosts, maxPods } = sizeCluster(workloads);
+  const hostNames = Object.fromEntries(assignHostNames(hosts));
   const needs = workloads.map((workload) => ({ ...readLabelNeeds(workload), name: workload.name }));
   const formatPairs = (pairs: object) =>
     Object.entries(pairs)
@@ -136,7 +217,9 @@ function describeNodes(app: App, lang: Lang): string[] {
       .map(({ name, refused }) => texts.refusedLabels(name, refused.join(', '))),
     ...(labels.length > 0 ? [describeLabels(labels.join('; '))] : []),
     ...(Object.keys(extended).length > 0 ? [texts.nodeResources(formatPairs(extended))] : []),
-    ...(needs.some(({ zone }) => zone !== null) ? [texts.namedZones] : []),
+    ...(Object.keys(hostNames).length > 0 ? [texts.hostNames(formatPairs(hostNames))] : []),
+    ...(maxPods > DEFAULT_MAX_PODS ? [texts.maxPods(maxPods, DEFAULT_MAX_PODS)] : []),
+    ...(needs.some(({ zones }) => zones.length > 0) ? [texts.namedZones] : []),
   ];
 }
 
