@@ -16,10 +16,10 @@ const layOut = (calls, size, more = {}) =>
   layoutCalls({ model: { calls }, lang: 'en', ...more }, size);
 
 test('chains begin where nothing calls, and hold each call once, also in a cycle', () => {
-  const chains = chainCalls(toCalls('api>db api>cache shop>api a>b b>a'));
+  const chains = chainCalls(toCalls('api>db api>cache shop>api db>disk a>b b>a'));
   expect(chains.map((chain) => chain.map(({ id }) => id).join(' '))).toEqual([
-    'shop>api api>db',
-    'api>cache',
+    'shop>api api>db api>cache',
+    'db>disk',
     'a>b b>a',
   ]);
 });
