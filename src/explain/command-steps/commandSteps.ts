@@ -107,7 +107,7 @@ function summarize(
     findOutage: (event, entity) => findOutage(history.worldAt(event + 1), entity, true),
   });
   const hasEnded = history.isComplete && history.input.now === undefined;
-  const end = Math.max(trace.lastWriteAt, ...steps.map(({ to }) => to));
+  const end = Math.max(trace.lastWriteAt, trace.usersSettleAt, ...steps.map(({ to }) => to));
   const settledAt = Math.max(end, Math.min(end + MARGIN_MICROS, history.endAt - 1));
   const isFinal =
     trace.isFinal || (hasEnded && Math.max(trace.waitsUntil, end + CUT_OFF_MICROS) < history.endAt);

@@ -43,6 +43,7 @@ import {
   TRAILING_MICROS,
   WAIT_MICROS,
 } from './traceLimits';
+import { findUsersSettleTime } from './usersVerdict';
 import { createWork, getWorkKey, type Work } from './work';
 
 const LANE_SETTING = /^(follow|reads|quorums|clients|network|link|relocate|distance|replicas)$/;
@@ -53,6 +54,8 @@ export class CommandTrace {
   next: number;
   /** The time of the latest work, or of the status writes that trail it. */
   lastWriteAt: Micros;
+  /** When the users' verdict has followed that work, or 0 if it did not have to. */
+  usersSettleAt: Micros = 0;
   isFinal = false;
   /** The action that names the command. In a series of requests it is the first write, or else the last read. */
   title: LoggedFact;
@@ -160,7 +163,8 @@ export class CommandTrace {
     const isExpected =
       due <= this.lastWorkAt + (this.unfinished.size > 0 ? NODE_LOSS_MICROS : STALL_MICROS);
     if (isExpected) this.nextCheckAt = due + TRAILING_MICROS;
-    return !isExpected;
+    else this.usersSettleAt = findUsersSettleTime(history.worldAt(this.next), this.lastWriteAt);
+    return !isExpected && time > this.usersSettleAt;
   }
 
   private expect(until: Micros): void {

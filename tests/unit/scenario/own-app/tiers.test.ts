@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { judgeUsers, readStatus } from '../../../../src/diagnosis/clusterStatus';
 import { mapNarrator } from '../../../../src/explain/captions/map/narrator';
+import { listCommandSteps } from '../../../../src/explain/command-steps/commandSteps';
 import { createAppScenario } from '../../../../src/scenario/own-app/appScenario';
 import { findCalls } from '../../../../src/scenario/own-app/calls/findCalls';
 import { readApp } from '../../../../src/scenario/own-app/readApp';
@@ -123,4 +124,24 @@ test.each([
   expect(difference.sentence.en).toContain(
     called.length > 0 ? 'every request to shop fails' : 'served either way',
   );
+});
+
+test('a typed command’s story stops only when the users’ verdict has followed', () => {
+  const type = (count) => ({
+    do: 'kubectl',
+    command: `kubectl scale deploy db --replicas=${count}`,
+  });
+  const { history } = play(
+    [
+      [25, type(0)],
+      [40, type(1)],
+    ],
+    60,
+  );
+  const [down, up] = listCommandSteps(history, 25e6).map(({ ending, settledAt: at }) => [
+    judgeUsers(readStatus(history, history.getEventCountAt(at), at)),
+    ending.en,
+  ]);
+  expect(down).toEqual(['allFail', expect.stringContaining('api cannot reach db')]);
+  expect(up).toEqual(['served', 'The control plane works, and 4 pods are Ready.']);
 });
