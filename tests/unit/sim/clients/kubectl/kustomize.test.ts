@@ -42,4 +42,51 @@ describe('kubectl kustomize', () => {
   ])('rejects "%s"', (text, message) => {
     expect(kustomize({ 'kustomization.yaml': text })).toMatch(message);
   });
+
+  const SERVICE = 'apiVersion: v1\nkind: Service\nmetadata: { name: web }\n';
+  const FILES = {
+    'app/a.yaml': SERVICE,
+    'app/twice.yaml': `${SERVICE}spec: {}\nspec: {}\n`,
+    'app/other.yaml': `# A patch\n${SERVICE.replace('web', 'db')}`,
+    'outside.yaml': SERVICE,
+    'part/kustomization.yaml': 'kind: Component\nnamePrefix: a-',
+  };
+
+  // The real kubectl refuses each of these too, without a line.
+  it.each([
+    ['namePrefx: a', 'kustomization.yaml:2: namePrefx: ', 'did you mean "namePrefix"'],
+    ['images:\n- name: a\n  newTag: 1.2', ':4: images[0].newTag: ', 'Put the value in quotes'],
+    ['- ../outside.yaml', ':3: resources[1]: security; ', 'is not in or below'],
+    ['- ./a.yaml', ':3: resources[1]: ', 'already registered id'],
+    ['- ../part', ':3: resources[1]: ', "expected kind != 'Component'"],
+    ['- ..', ':3: resources[1]: ', 'cycle detected'],
+    ['- twice.yaml', 'twice.yaml:5: ', 'mapping key "spec" already defined'],
+    ['patches: [{ path: other.yaml }]', 'other.yaml:2: ', 'no matches for Id Service.v1'],
+    ['replicas: [{ name: web, count: 2 }]', ':2: replicas[0]: ', 'does not match a config'],
+    ['patches: [{ patch: "[]" }]', ':2: patches[0]: ', 'must specify a target'],
+    [
+      'patches:\n- target: { name: web }\n  patch: |\n    - { op: add, path: /a, value: 1 }\n    - { op: remove, path: /b }',
+      ':6: patches[0].patch[1]: ',
+      'remove operation does not apply',
+    ],
+    [
+      'replacements:\n- source: { name: web }\n  targets:\n  - { select: { name: web }, fieldPaths: [spec.a] }',
+      ':5: replacements[0].targets[0].fieldPaths[0]: ',
+      'unable to find field',
+    ],
+  ])('gives the place of "%s"', (text, place, message) => {
+    const start = text.startsWith('-') ? 'resources:\n- a.yaml\n' : 'resources: [a.yaml]\n';
+    const printed = kustomize({ ...FILES, 'app/kustomization.yaml': start + text }, 'app');
+    expect(printed).toContain(place);
+    expect(printed).toContain(message);
+    expect(printed).not.toContain('apiVersion');
+  });
+
+  it('stops folders that each include the next one twice', () => {
+    const files = Array.from({ length: 40 }, (_, i) => [
+      `${i}/kustomization.yaml`,
+      i < 39 ? `resources: [../${i + 1}, ../${i + 1}]` : 'resources: []',
+    ]);
+    expect(kustomize(Object.fromEntries(files), '0')).toContain('at most 200 folders');
+  });
 });

@@ -20,6 +20,7 @@ import {
 import { locateField } from './locateField';
 import { hashGenerated } from './nameHash';
 import { updateReferences } from './nameReferences';
+import { refuseRepeatedKeys } from './objectYaml';
 import { applyJson6902Patches, applyPatches } from './patches';
 import { applyReplacements } from './replacements';
 import {
@@ -146,6 +147,7 @@ function loadResources(build: Build, entry: Entry, folders: readonly string[]): 
     return resources;
   }
   const objects = parseObjects(loadFile(build.files, entry));
+  for (const object of objects) refuseRepeatedKeys(object);
   build.objects += objects.length;
   if (build.objects > MAX_OBJECTS)
     refuse(entry, `Orrery builds at most ${MAX_OBJECTS} objects`, 'tooLarge');

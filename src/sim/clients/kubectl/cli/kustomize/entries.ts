@@ -1,6 +1,6 @@
 /** Parsed YAML values that know their file, line and field. */
 
-import { asArray, asFields, getOwn, isJsonObject } from '../../../../base/kernel/json';
+import { asArray, asFields, getOwn } from '../../../../base/kernel/json';
 import { cleanDocument } from '../../../../base/text/cleanup';
 import type { YamlPosition } from '../../../../base/text/yamlPositions';
 import {
@@ -93,40 +93,4 @@ export function getText({ value }: Entry, key: string): string {
 
 export function isSet({ value }: Entry, key: string): boolean {
   return asFields(value)[key] === true;
-}
-
-const OLD_BOOLEAN = /^(?:y|yes|n|no|on|off)\b/i;
-
-/**
- * Kustomize reads objects as YAML 1.2, where `yes` and `off` are strings. A field without any value
- * becomes undefined, because a patch removes such fields but keeps a written `null`.
- */
-export function readAsObject(entry: Entry): Entry {
-  function findOldBoolean(offset: number): string | undefined {
-    return OLD_BOOLEAN.exec(entry.text.slice(offset, offset + 6))?.[0];
-  }
-  function convert(value: unknown, position: YamlPosition | undefined): unknown {
-    if (position === undefined) return value;
-    if (typeof value === 'boolean') return findOldBoolean(position.valueOffset) ?? value;
-    if (Array.isArray(value))
-      return value.map((item, i) => convert(item, position.children[i]?.[1]));
-    if (!isJsonObject(value)) return value;
-    const children = new Map(position.children);
-    return Object.fromEntries(
-      Object.entries(value).map(([key, field]) => {
-        const child = children.get(key);
-        if (child === undefined) return [key, field];
-        const name = key === 'true' || key === 'false' ? findOldBoolean(child.offset) : undefined;
-        const isEmpty = field === null && hasNoValue(entry.text, child);
-        return [name ?? key, isEmpty ? undefined : convert(field, child)];
-      }),
-    );
-  }
-  return { ...entry, value: convert(entry.value, entry.position) };
-}
-
-function hasNoValue(text: string, { offset }: YamlPosition): boolean {
-  const field = /[^:\n]*:[ \t]*(?:#|\n|$)/y;
-  field.lastIndex = offset;
-  return field.test(text);
 }

@@ -39,12 +39,16 @@ export function applyPatches(files: FileSystem, kustomization: Entry, resources:
   for (const entry of getItems(kustomization, 'patchesStrategicMerge')) {
     const isInline = isInlinePatch(String(entry.value));
     const source = isInline ? createInlineSource(entry) : loadFile(files, entry);
-    for (const patch of parseObjects(source))
+    const patches = parseObjects(source);
+    if (patches.length === 0) refuse(entry, 'patch appears to be empty', 'field');
+    for (const patch of patches)
       mergeInto(resources, findTarget(resources, patch), patch, getChild(entry, 'options'));
   }
   for (const entry of getItems(kustomization, 'patches')) {
     const source = loadPatch(files, entry);
     const [first] = parseDocuments(source);
+    if (first === undefined && getChild(entry, 'target').value == null)
+      refuse(entry, 'patch appears to be empty', 'field');
     if (first !== undefined && Array.isArray(first.value))
       for (const resource of selectJsonTargets(resources, entry)) {
         rememberId(resource);
@@ -109,7 +113,7 @@ function findTarget(resources: readonly Resource[], patch: Entry): Resource {
 }
 
 function mergeInto(resources: Resource[], resource: Resource, patch: Entry, options: Entry): void {
-  const merged = mergeObjects(resource.manifest, patch);
+  const merged = mergeObjects(resource, patch);
   if (merged === null) {
     resources.splice(resources.indexOf(resource), 1);
     return;

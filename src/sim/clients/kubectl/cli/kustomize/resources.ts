@@ -1,15 +1,9 @@
 /** The objects of a build, with the names that they had before (kustomize api/resource). */
 
 import { asFields, type Fields, getOwn, isJsonObject } from '../../../../base/kernel/json';
-import {
-  type Entry,
-  getChild,
-  getItems,
-  parseDocuments,
-  readAsObject,
-  type Source,
-} from './entries';
+import { type Entry, getChild, getItems, parseDocuments, type Source } from './entries';
 import { refuse } from './errors';
+import { readAsObject } from './objectYaml';
 
 export interface ResourceId {
   readonly group: string;
