@@ -89,9 +89,9 @@ const listTitles = (app: AppFiles) => getApp(app).objects.map(({ source }) => so
 const report = (app: AppFiles) =>
   withKustomizeReport({ problems: [], notes: [] }, getApp(app), 'en');
 
-describe('a Kustomize folder', async () => {
-  const shop = await drop(SHOP);
+const shop = await drop(SHOP);
 
+describe('a Kustomize folder', () => {
   test('runs an overlay that builds, with its patches and inputs', () => {
     expect(shop.overlay).toBe('shop/prod/kustomization.yaml');
     expect(listManifests(getApp(shop))).toMatchObject([

@@ -99,7 +99,7 @@ function mergeLists(
   const changes = patch.filter((item) => item !== marker);
   const key = getMergeKey(type, field) ?? '';
   if (key === '') return [...new Set([...changes, ...kept])];
-  if (changes.some((item) => asFields(item)[key] === undefined))
+  if (kept.length > 0 && changes.some((item) => asFields(item)[key] === undefined))
     refuse(merge.patch, `an item of ${field} does not contain declared merge key: ${key}`, 'field');
   const keys = Object.keys(TYPE_MARKERS[type]?.keys?.[field] ?? {});
   const secondKey = keys.find((name) => name !== key) ?? '';
