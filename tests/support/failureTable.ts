@@ -17,7 +17,7 @@ export async function createTable(own, count, now = own.endAt) {
   };
 }
 
-const SIGNS = { fails: 'no', failsAnyway: 'anyway', notApplicable: '-' };
+const SIGNS = { fails: 'no', failsAnyway: 'anyway', notStopped: 'running', notApplicable: '-' };
 
 /** Returns a row's cells as words, such as `yes no late`. */
 export async function readRow(table, check, columns = COLUMNS) {

@@ -1,12 +1,12 @@
 import type { UserAction } from '../../scenario/format/types';
-import type { Examination, TablePlan } from './types';
+import { type Examination, getPlannedCheck, type TablePlan } from './types';
 
 /** Lists a cell's outage and then its check, as if the user had pressed their buttons. */
 export function listCellActions(
   plan: TablePlan,
   { column, check }: Pick<Examination, 'column' | 'check'>,
 ): UserAction[] {
-  const planned = check && plan.checks[check];
+  const planned = check && getPlannedCheck(plan, { column, check });
   const stop = plan.outages[column]?.stop ?? [];
   const tried = planned === null || 'missing' in planned ? [] : planned.actions;
   return [

@@ -1,29 +1,35 @@
 /** The failure table's seven checks: what each does to a cluster, and when it has worked. */
 
 import { getPowerAction } from '../../actions/powerButtons';
+import type { Action } from '../../actions/registry';
 import type { Micros } from '../../sim/base/kernel/types';
 import type { KubectlState } from '../../sim/clients/kubectl/types';
 import { getObjectKey } from '../../sim/kube/api/api';
-import { selectorMatches } from '../../sim/kube/api/labelSelectors';
-import type { Deployment, Pod, Service, StatefulSet } from '../../sim/kube/api/types';
+import type { Pod, Service } from '../../sim/kube/api/types';
 import { CONTROL_PLANE_ROLE } from '../../sim/kube/config/topology';
 import type { ClusterWorld } from '../../sim/kube/contract/contract';
 import { listStates } from '../../sim/kube/contract/entities';
 import { findHost, isPoweredOn } from '../../sim/nodes/host/hostLookup';
 import { readUserCounts } from '../../sim/nodes/kube-proxy/users';
 import { listStoredRoutes } from '../../sim/nodes/kube-proxy/usersStatus';
-import type { Status } from '../clusterStatus';
 import {
   getProvider,
   hasAddress,
-  listRoutes,
   listStored,
   listStoredValues,
   listUsedServices,
 } from '../clusterStatus';
 import { getName } from '../instances';
 import { listRunningContainers, listRunningPods } from './runningPods';
+import type { Down, Survey } from './survey';
 import type { Check, MissingCheck, PlannedCheck } from './types';
+import {
+  formatNamespace,
+  hasAnyPod,
+  isSameWorkload,
+  listWorkloads,
+  type Workload,
+} from './workloads';
 
 export interface RunnableCheck extends PlannedCheck {
   /** How long it may take with nothing down. */
@@ -32,13 +38,13 @@ export interface RunnableCheck extends PlannedCheck {
   judge(world: ClusterWorld, start: ClusterWorld, seconds: number): boolean | null;
 }
 
-type Planner = (status: Status, at: Micros) => RunnableCheck | MissingCheck;
+type Planner = (survey: Survey, at: Micros, down: Down) => RunnableCheck | MissingCheck;
 
 const LIMIT_SECONDS = 120;
 /** The node's grace period is 50 s, and its pods tolerate the taint for 300 s. */
-const LOST_NODE_LIMIT_SECONDS = 350 + LIMIT_SECONDS;
+export const LOST_NODE_LIMIT_SECONDS = 350 + LIMIT_SECONDS;
 /** Longer than a node's grace period, after which its pods would leave the endpoints. */
-const USERS_SECONDS = 60;
+export const USERS_SECONDS = 60;
 const USERS_PER_SECOND = 3;
 
 export const PLANNERS: Readonly<Record<Check, Planner>> = {
@@ -51,17 +57,16 @@ export const PLANNERS: Readonly<Record<Check, Planner>> = {
   'public-ip': planPublicIp,
 };
 
-/** Watches the Service that has users, or sends some to the first that selects a running pod. */
-function planUsers({ world }: Status): ReturnType<Planner> {
-  const [used] = listUsedServices(world);
-  const key = used ?? findServingService(world);
+/** Watches the users, or sends some if there are none. */
+function planUsers({ status: { world } }: Survey): ReturnType<Planner> {
+  const key = findUsersService(world);
   if (key === undefined) return { missing: 'service' };
   const [namespace = '', service = ''] = key.split('/');
   const traffic = { do: 'traffic', service, namespace, rate: USERS_PER_SECOND, path: '/' } as const;
   const count = ({ entities }: ClusterWorld) =>
     readUserCounts(entities)[key] ?? { served: 0, failed: 0 };
   return {
-    actions: used === undefined ? [traffic] : [],
+    actions: listUsedServices(world).includes(key) ? [] : [traffic],
     subject: service,
     limitSeconds: USERS_SECONDS,
     judge(later, start, seconds) {
@@ -71,17 +76,23 @@ function planUsers({ world }: Status): ReturnType<Planner> {
   };
 }
 
-function findServingService(world: ClusterWorld): string | undefined {
+/** Returns the key of the Service that has users, or else of the first that selects a running pod. */
+export function findUsersService(world: ClusterWorld): string | undefined {
+  const [used] = listUsedServices(world);
+  if (used !== undefined) return used;
   const keys = listStored<Service>(world, 'services/specs')
     .filter(({ spec }) => spec.selector !== undefined)
     .map(getObjectKey);
   return keys.find((key) => listStoredRoutes(world.entities, key).length > 0);
 }
 
-function planRestart({ world }: Status, at: Micros): ReturnType<Planner> {
-  const pod = listRunningPods(world).find(({ spec }) => spec.restartPolicy === 'Always');
+function planRestart({ runningPods }: Survey, at: Micros, down: Down): ReturnType<Planner> {
+  const pods = runningPods.filter(({ spec }) => spec.restartPolicy === 'Always');
+  if (pods.length === 0) return { missing: 'pod' };
+  const stopped = new Set(down.workload?.pods.map(getObjectKey));
+  const pod = pods.find((it) => !stopped.has(getObjectKey(it)) && !isOnAny(down.nodes, it));
   const container = pod?.spec.containers[0]?.name;
-  if (pod === undefined || container === undefined) return { missing: 'pod' };
+  if (pod === undefined || container === undefined) return { missing: 'other' };
   const { name, namespace = 'default' } = pod.metadata;
   return {
     actions: [{ do: 'kill', target: `pod/${name}`, namespace, container }],
@@ -94,7 +105,7 @@ function planRestart({ world }: Status, at: Micros): ReturnType<Planner> {
   };
 }
 
-function planWrite({ world }: Status, at: Micros): RunnableCheck {
+function planWrite({ status: { world } }: Survey, at: Micros): RunnableCheck {
   const name = findFreeName(world, 'configmaps', 'note');
   const configMap = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name }, data: { a: '1' } };
   return {
@@ -110,7 +121,7 @@ function planWrite({ world }: Status, at: Micros): RunnableCheck {
 }
 
 /** The pod has no controller and asks for little, so that only the outage decides. */
-function planNewPod({ world }: Status): RunnableCheck {
+function planNewPod({ status: { world } }: Survey): RunnableCheck {
   const name = findFreeName(world, 'pods', 'solo');
   const resources = { requests: { cpu: '10m', memory: '16Mi' } };
   const spec = { containers: [{ name: 'nginx', image: 'nginx', resources }] };
@@ -127,60 +138,65 @@ function planNewPod({ world }: Status): RunnableCheck {
 }
 
 /** Prefers a workload that has all its pods, and among those the one that users call. */
-function planScale(status: Status): ReturnType<Planner> {
-  const { world } = status;
-  const workloads = [
-    ...listStored<Deployment>(world, 'deployments'),
-    ...listStored<StatefulSet>(world, 'statefulsets'),
-  ];
-  const isComplete = (workload: Workload) =>
-    listRunningPodsOf(world, workload).length === (workload.spec.replicas ?? 1);
-  const called = listRoutes(status).map(({ pod }) => pod);
-  const hasUsers = (workload: Workload) =>
-    listRunningPodsOf(world, workload).some((pod) => called.includes(getObjectKey(pod)));
-  const complete = workloads.filter(isComplete);
-  const workload = complete.find(hasUsers) ?? complete[0] ?? workloads[0];
-  if (workload === undefined) return { missing: 'workload' };
-  const { name, namespace = 'default' } = workload.metadata;
-  const replicas = (workload.spec.replicas ?? 1) + 1;
-  const object = `${workload.kind.toLowerCase()}/${name}`;
+function planScale(
+  { workloads, calledPods }: Survey,
+  _at: Micros,
+  down: Down,
+): ReturnType<Planner> {
+  const scalable = workloads.filter(({ kind }) => kind === 'Deployment' || kind === 'StatefulSet');
+  if (scalable.length === 0) return { missing: 'workload' };
+  const others = scalable.filter((it) => it !== down.workload);
+  const complete = others.filter(({ pods, replicas }) => pods.length === replicas);
+  const workload = complete.find((it) => hasAnyPod(it, calledPods)) ?? complete[0] ?? others[0];
+  if (workload === undefined) return { missing: 'other' };
+  const { name, namespace, object } = workload;
+  const replicas = workload.replicas + 1;
+  const lostCount = workload.pods.filter((pod) => isOnAny(down.nodes, pod)).length;
   return {
     actions: [{ do: 'scale', object, namespace, selector: '', first: null, replicas }],
     subject: name,
     shownBy: `${object}${formatNamespace(namespace)}`,
     limitSeconds: LIMIT_SECONDS,
-    judge: (later) => listRunningPodsOf(later, workload).length >= replicas || null,
+    judge: (later) => countPods(listWorkloads(later), workload) >= replicas - lostCount || null,
   };
 }
 
-/** Only a Deployment's pods count: a StatefulSet waits until its lost pod is known to be gone. */
-function planLostNode(status: Status): ReturnType<Planner> {
-  const { world, deployments } = status;
+/**
+ * Only a Deployment's pods count: a StatefulSet waits until its lost pod is known to be gone. If
+ * the column itself switches nodes off, those are the lost ones.
+ */
+function planLostNode({ status, workloads }: Survey, _at: Micros, down: Down): ReturnType<Planner> {
+  const deployments = workloads.filter((it) => it.kind === 'Deployment' && it !== down.workload);
+  const listAffected = (nodes: readonly string[]) =>
+    deployments.filter(({ pods }) => pods.some((pod) => isOnAny(nodes, pod)));
+  function awaitReplacement(nodes: readonly string[], actions: readonly Action[]): RunnableCheck {
+    return {
+      actions,
+      subject: nodes.join(', '),
+      shownBy: `node ${nodes.join(' ')}`,
+      limitSeconds: LOST_NODE_LIMIT_SECONDS,
+      judge(later) {
+        const now = listWorkloads(later);
+        return listAffected(nodes).every((it) => countPods(now, it) >= it.pods.length) || null;
+      },
+    };
+  }
+  if (down.nodes.length > 0)
+    return listAffected(down.nodes).length > 0
+      ? awaitReplacement(down.nodes, [])
+      : { missing: 'deployment' };
   const workers = status.nodes
     .filter(({ metadata }) => metadata.labels?.[CONTROL_PLANE_ROLE] === undefined)
     .map(({ metadata }) => metadata.name)
-    .filter((name) => isPoweredOn(findHost(world.entities, name)));
-  const counted = deployments.map((deployment) => ({
-    deployment,
-    nodes: listRunningPodsOf(world, deployment).map(({ spec }) => spec.nodeName),
-  }));
-  const node = workers.find((name) => counted.some(({ nodes }) => nodes.includes(name)));
-  if (node === undefined) return { missing: 'deployment' };
+    .filter((name) => isPoweredOn(findHost(status.world.entities, name)));
+  const node = workers.find((name) => listAffected([name]).length > 0);
+  if (node === undefined)
+    return { missing: down.workload?.kind === 'Deployment' ? 'other' : 'deployment' };
   if (workers.length < 2) return { missing: 'secondNode' };
-  const affected = counted.filter(({ nodes }) => nodes.includes(node));
-  return {
-    actions: [getPowerAction(node, false)],
-    subject: node,
-    shownBy: `node ${node}`,
-    limitSeconds: LOST_NODE_LIMIT_SECONDS,
-    judge: (later) =>
-      affected.every(
-        ({ deployment, nodes }) => listRunningPodsOf(later, deployment).length >= nodes.length,
-      ) || null,
-  };
+  return awaitReplacement([node], [getPowerAction(node, false)]);
 }
 
-function planPublicIp(status: Status): ReturnType<Planner> {
+function planPublicIp({ status }: Survey): ReturnType<Planner> {
   if (getProvider(status) === undefined) return { missing: 'cloud' };
   const name = findFreeName(status.world, 'services/specs', 'new-lb');
   const inDefault = status.deployments.find(({ metadata }) => metadata.namespace === 'default');
@@ -204,18 +220,12 @@ function planPublicIp(status: Status): ReturnType<Planner> {
   };
 }
 
-function formatNamespace(namespace: string): string {
-  return namespace === 'default' ? '' : ` -n ${namespace}`;
+function isOnAny(nodes: readonly string[], { spec }: Pod): boolean {
+  return nodes.includes(spec.nodeName ?? '');
 }
 
-type Workload = Deployment | StatefulSet;
-
-function listRunningPodsOf(world: ClusterWorld, { metadata, spec }: Workload): Pod[] {
-  return listRunningPods(world).filter(
-    (pod) =>
-      pod.metadata.namespace === metadata.namespace &&
-      selectorMatches(spec.selector, pod.metadata.labels),
-  );
+function countPods(later: readonly Workload[], workload: Workload): number {
+  return later.find((it) => isSameWorkload(it, workload))?.pods.length ?? 0;
 }
 
 /** Returns `name`, or `name-2` and so on if the default namespace has such an object. */

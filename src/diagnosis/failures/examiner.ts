@@ -11,7 +11,7 @@ import { listStates } from '../../sim/kube/contract/entities';
 import { listCellActions } from './cellActions';
 import type { FailureTable } from './failureTable';
 import { runInSlices } from './runInSlices';
-import type { Examination, ExaminedCommand, Findings } from './types';
+import { type Examination, type ExaminedCommand, type Findings, getPlannedCheck } from './types';
 
 /** The cluster goes on for this long before each line, as it would while someone types. */
 const TYPING_MICROS = 5 * SECOND;
@@ -55,7 +55,7 @@ export class Examiner {
     const world = await (await this.continueFrom(start, actions))(at);
     const commands = listCommandsSince(world, plan.checkAt).map(toExamined);
     const progress = { actions, at, world, commands };
-    const planned = check && plan.checks[check];
+    const planned = check && getPlannedCheck(plan, { column, check });
     const shownBy = planned && !('missing' in planned) ? planned.shownBy : undefined;
     const hasFailed = listCommandsSince(world, plan.checkAt).some(({ failed }) => failed);
     return shownBy && !hasFailed ? this.runLine(progress, `kubectl get ${shownBy}`) : progress;

@@ -10,7 +10,7 @@ import { isLeader } from '../components/availability';
 import { readEtcdStatus } from '../etcd/etcdStatus';
 import type { ComponentInstance } from '../instances';
 import { getInstanceState } from '../instances';
-import type { Column, PlannedOutage } from './types';
+import type { ControlPlaneColumn, PlannedOutage } from './types';
 
 /**
  * Stops `count` of a component's running instances, beginning with the leader. Returns undefined if
@@ -19,7 +19,7 @@ import type { Column, PlannedOutage } from './types';
 export function planOutage(
   status: Status,
   cluster: ClusterSpec,
-  column: Column,
+  column: ControlPlaneColumn,
   count: number,
 ): PlannedOutage | undefined {
   if (column === 'nothing') return { instanceCount: 0, stop: [], restart: [] };

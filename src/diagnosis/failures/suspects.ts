@@ -1,10 +1,18 @@
 /** Which stopped components the results of the failure table's checks can tell apart. */
 
-import { type CellResult, CHECKS, type Check, COLUMNS, type Column, getCellKey } from './types';
+import {
+  type CellResult,
+  CHECKS,
+  type Check,
+  COLUMNS,
+  type Column,
+  type ControlPlaneColumn,
+  getCellKey,
+} from './types';
 
 type Results = Readonly<Record<string, CellResult>>;
 
-export type Suspect = Exclude<Column, 'nothing'>;
+export type Suspect = Exclude<ControlPlaneColumn, 'nothing'>;
 
 export const SUSPECTS = COLUMNS.filter((column): column is Suspect => column !== 'nothing');
 

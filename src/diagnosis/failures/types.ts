@@ -3,6 +3,7 @@
 import type { Action } from '../../actions/registry';
 import type { UserAction } from '../../scenario/format/types';
 import type { Micros } from '../../sim/base/kernel/types';
+import { type AppColumn, isAppColumn, readAppColumn } from './appColumns';
 
 export const CHECKS = [
   'users',
@@ -16,6 +17,7 @@ export const CHECKS = [
 
 export type Check = (typeof CHECKS)[number];
 
+/** The control plane's columns, which every cluster has. */
 export const COLUMNS = [
   'nothing',
   'etcd',
@@ -25,8 +27,30 @@ export const COLUMNS = [
   'cloud-controller-manager',
 ] as const;
 
+export type ControlPlaneColumn = (typeof COLUMNS)[number];
+
 /** What is down. */
-export type Column = (typeof COLUMNS)[number];
+export type Column = ControlPlaneColumn | AppColumn;
+
+export function parseColumn(text: string): Column | undefined {
+  return isAppColumn(text) ? text : COLUMNS.find((name) => name === text);
+}
+
+export const COLUMN_GROUPS = ['control-plane', 'workloads', 'nodes'] as const;
+
+/** The table shows one group at a time. Zones belong to the nodes. */
+export type ColumnGroup = (typeof COLUMN_GROUPS)[number];
+
+export function getColumnGroup(column: Column): ColumnGroup {
+  if (!isAppColumn(column)) return 'control-plane';
+  return 'namespace' in readAppColumn(column) ? 'workloads' : 'nodes';
+}
+
+export function listGroupColumns(plan: TablePlan | undefined, group: ColumnGroup): Column[] {
+  if (group === 'control-plane') return [...COLUMNS];
+  const planned = Object.keys(plan?.outages ?? {}).filter(isAppColumn);
+  return planned.filter((column) => getColumnGroup(column) === group);
+}
 
 export interface Cell {
   readonly column: Column;
@@ -39,7 +63,15 @@ export function getCellKey({ column, check }: Cell): string {
 
 /** A check that cannot be tried, with what the cluster lacks for it. */
 export interface MissingCheck {
-  readonly missing: 'service' | 'pod' | 'workload' | 'deployment' | 'secondNode' | 'cloud';
+  readonly missing:
+    | 'service'
+    | 'pod'
+    | 'workload'
+    | 'deployment'
+    | 'secondNode'
+    | 'cloud'
+    /** All that the check could be tried on is down. */
+    | 'other';
 }
 
 export interface PlannedCheck {
@@ -55,6 +87,8 @@ export interface PlannedOutage {
   readonly instanceCount: number;
   readonly stop: readonly Action[];
   readonly restart: readonly Action[];
+  /** These take the place of the table's checks, whose pod or workload may be what is down. */
+  readonly checks?: Readonly<Partial<Record<Check, PlannedCheck | MissingCheck>>>;
 }
 
 /** What each cell does. */
@@ -66,13 +100,19 @@ export interface TablePlan {
   readonly outages: Readonly<Partial<Record<Column, PlannedOutage>>>;
 }
 
+export function getPlannedCheck(plan: TablePlan, cell: Cell): PlannedCheck | MissingCheck {
+  return plan.outages[cell.column]?.checks?.[cell.check] ?? plan.checks[cell.check];
+}
+
 /** Times are whole seconds from the check's start. */
 export type CellResult =
-  /** `isDelayed` is set if it took clearly longer than with nothing down. */
+  /** `isDelayed` is set if it took clearly longer than with nothing down, or if users had to wait. */
   | { readonly kind: 'works'; readonly seconds: number; readonly isDelayed: boolean }
   | { readonly kind: 'fails'; readonly seconds: number }
   /** It also fails with nothing down, so it says nothing about the outage. */
   | { readonly kind: 'failsAnyway' }
+  /** The column's pods have kept running, for example because its command was rejected. */
+  | { readonly kind: 'notStopped' }
   | { readonly kind: 'notApplicable' };
 
 /** A cell that is examined with kubectl. Without a check, only the outage has happened. */

@@ -354,7 +354,7 @@ const LINK_PARAMS: Readonly<Record<string, LinkParam>> = {
   },
   failures: {
     name: 'failures',
-    read: (text) => (/^[1-7](?:\/[a-z-]+){0,3}$/.test(text) ? text : null),
+    read: (text) => (/^[1-7](?:\/[a-z][\w.-]*){0,3}$/.test(text) ? text : null),
     help: 'write 1, 1/etcd or 3/etcd/write',
   },
   f: {

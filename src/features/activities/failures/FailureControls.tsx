@@ -6,6 +6,8 @@ import type { FailureTexts } from './texts';
 
 interface TableControlsProps {
   readonly texts: FailureTexts;
+  /** The number of instances and the game are about the control plane's columns. */
+  readonly isControlPlane: boolean;
   readonly hasMachines: boolean;
   readonly count: number;
   readonly maxCount: number;
@@ -22,14 +24,16 @@ export function TableControls(props: TableControlsProps): ReactElement {
   const label = props.hasMachines ? texts.stopped : texts.instances;
   return (
     <div className="failures-controls">
-      <CountChoice {...{ label, count, maxCount, onCount }} />
+      {props.isControlPlane && <CountChoice {...{ label, count, maxCount, onCount }} />}
       <div className="failures-buttons">
         <button type="button" className="btn" onClick={() => props.onShowAll(!showsAll)}>
           {showsAll ? texts.hideAll : texts.showAll}
         </button>
-        <button type="button" className="btn" onClick={props.onWhoIsDown}>
-          {texts.whoIsDown}
-        </button>
+        {props.isControlPlane && (
+          <button type="button" className="btn" onClick={props.onWhoIsDown}>
+            {texts.whoIsDown}
+          </button>
+        )}
         {onNext ? (
           <button type="button" className="btn primary" onClick={onNext}>
             {texts.next}

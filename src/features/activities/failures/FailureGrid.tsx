@@ -1,6 +1,7 @@
 /** The failure table's rows and columns. */
 
 import { type KeyboardEvent, type ReactElement, useState } from 'react';
+import { isAppColumn, readAppColumn } from '../../../diagnosis/failures/appColumns';
 import {
   type Cell,
   CHECKS,
@@ -10,11 +11,11 @@ import {
   getCellKey,
 } from '../../../diagnosis/failures/types';
 import { type CellView, isPredictionRight } from './cellView';
-import { type FailureTexts, PROGRAM_NAMES } from './texts';
+import { askColumnQuestion, type FailureTexts, getColumnName, nameOutage } from './texts';
 
 interface GridProps {
   readonly texts: FailureTexts;
-  /** The default is all of them. */
+  /** The default is the control plane's. */
   readonly columns?: readonly Column[];
   readonly viewCell: (cell: Cell) => CellView;
   readonly predictions?: Readonly<Record<string, boolean>>;
@@ -36,7 +37,7 @@ export function FailureGrid(props: GridProps): ReactElement {
   const [focused, setFocused] = useState<Cell | null>(null);
   const cells = CHECKS.flatMap((check) => columns.map((column) => ({ column, check })));
   const tabStop = [focused, props.openCell, ...cells].find(
-    (cell) => cell && props.viewCell(cell).state !== 'void',
+    (cell) => cell && columns.includes(cell.column) && props.viewCell(cell).state !== 'void',
   );
   const focus = { tabStop: tabStop ? getCellKey(tabStop) : '', onFocus: setFocused };
   return (
@@ -62,20 +63,20 @@ export function FailureGrid(props: GridProps): ReactElement {
 }
 
 function Heading(props: GridProps & { readonly column: Column }): ReactElement {
-  const { column, onPressColumn } = props;
-  const [name, shortName] = props.texts.columns[column];
-  const names = (
-    <>
-      <span className="failures-name">{name}</span>
-      <span className="failures-short-name">{shortName}</span>
-    </>
-  );
+  const { column, texts, onPressColumn } = props;
+  const name = getColumnName(column, texts);
+  const names = <ColumnNames {...{ column, texts }} />;
   return (
-    <th scope="col" data-column={column} aria-label={name}>
+    <th
+      scope="col"
+      data-column={column}
+      aria-label={name}
+      title={isAppColumn(column) ? name : undefined}
+    >
       {onPressColumn && column !== 'nothing' ? (
         <button
           type="button"
-          aria-label={props.texts.columnQuestion(PROGRAM_NAMES[column])}
+          aria-label={askColumnQuestion(column, texts)}
           aria-current={column === props.chosenColumn}
           onClick={() => onPressColumn(column)}
         >
@@ -85,6 +86,34 @@ function Heading(props: GridProps & { readonly column: Column }): ReactElement {
         names
       )}
     </th>
+  );
+}
+
+function ColumnNames({
+  column,
+  texts,
+}: {
+  readonly column: Column;
+  readonly texts: FailureTexts;
+}): ReactElement {
+  if (isAppColumn(column)) {
+    const subject = readAppColumn(column);
+    const namespace = 'namespace' in subject ? subject.namespace : 'default';
+    return (
+      <>
+        {namespace !== 'default' && <span className="failures-namespace">{namespace}</span>}
+        <span className="failures-subject">
+          {subject.kind === 'zone' ? texts.app.name(column) : subject.name}
+        </span>
+      </>
+    );
+  }
+  const [name, shortName] = texts.columns[column];
+  return (
+    <>
+      <span className="failures-name">{name}</span>
+      <span className="failures-short-name">{shortName}</span>
+    </>
   );
 }
 
@@ -119,7 +148,11 @@ const ARROWS: Readonly<Record<string, readonly [rows: number, columns: number]>>
 };
 
 /** An arrow goes to the next cell in its direction that can be opened. */
-function moveFocus(event: KeyboardEvent<HTMLElement>, { column, check }: Cell): void {
+function moveFocus(
+  event: KeyboardEvent<HTMLElement>,
+  { column, check }: Cell,
+  columns: readonly Column[],
+): void {
   const arrow = ARROWS[event.key];
   if (arrow === undefined) return;
   event.preventDefault();
@@ -127,7 +160,7 @@ function moveFocus(event: KeyboardEvent<HTMLElement>, { column, check }: Cell): 
   const table = event.currentTarget.closest('table');
   for (let distance = 1; distance < CHECKS.length; distance += 1) {
     const nextCheck = CHECKS[CHECKS.indexOf(check) + distance * arrow[0]];
-    const nextColumn = COLUMNS[COLUMNS.indexOf(column) + distance * arrow[1]];
+    const nextColumn = columns[columns.indexOf(column) + distance * arrow[1]];
     if (!nextCheck || !nextColumn) return;
     const key = getCellKey({ check: nextCheck, column: nextColumn });
     const button = table?.querySelector<HTMLElement>(`[data-cell="${key}"]:enabled`);
@@ -136,11 +169,11 @@ function moveFocus(event: KeyboardEvent<HTMLElement>, { column, check }: Cell): 
 }
 
 function CellButton(props: CellsProps & { readonly cell: Cell }): ReactElement {
-  const { cell, texts, openCell = null } = props;
+  const { cell, texts, openCell = null, columns = COLUMNS } = props;
   const key = getCellKey(cell);
   const view = props.viewCell(cell);
   const isMissed = isPredictionRight(view, props.predictions?.[key]) === false;
-  const name = texts.cell(texts.rows[cell.check], PROGRAM_NAMES[cell.column]);
+  const name = texts.cell(texts.rows[cell.check], nameOutage(cell.column, texts));
   return (
     <button
       type="button"
@@ -153,7 +186,7 @@ function CellButton(props: CellsProps & { readonly cell: Cell }): ReactElement {
       tabIndex={key === props.tabStop ? 0 : -1}
       onFocus={() => props.onFocus(cell)}
       disabled={view.state === 'void'}
-      onKeyDown={(event) => moveFocus(event, cell)}
+      onKeyDown={(event) => moveFocus(event, cell, columns)}
       onClick={() => props.onPress(cell)}
     >
       {view.sign}

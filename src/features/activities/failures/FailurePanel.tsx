@@ -6,6 +6,7 @@ import { type Cell, type Column, getCellKey } from '../../../diagnosis/failures/
 import { usePageStore } from '../../../hooks/useOrrery';
 import { changeView } from '../../../store/store';
 import { countDecidingVotes, useBallot, useShowVotes } from '../../tools/activity/poll';
+import { ColumnChoice } from './ColumnChoice';
 import { isPredictionRight } from './cellView';
 import { CellAnswer, CellBallot, CellQuestion, TableControls } from './FailureControls';
 import { FailureGrid } from './FailureGrid';
@@ -18,8 +19,9 @@ interface PanelProps {
 }
 
 export function FailurePanel({ play }: PanelProps): ReactElement {
-  const { texts, address, cell, column, progress, predicted, viewCell, goTo } = play;
+  const { texts, address, cell, column, progress, predicted, shown, viewCell, goTo } = play;
   const { count } = address;
+  const { group } = shown;
   const page = usePageStore();
   const title = useStore(page, ({ run, view }) => run?.input.scenario.title[view.lang]);
   const isLed = useStore(page, ({ view }) => view.isLed);
@@ -30,7 +32,7 @@ export function FailurePanel({ play }: PanelProps): ReactElement {
   }
   function toggleColumn(pressed: Column): void {
     if (!isLed)
-      goTo({ count, cell: null, column: pressed === address.column ? undefined : pressed });
+      goTo({ count, cell: null, group, column: pressed === address.column ? undefined : pressed });
   }
   function onKeyDown(event: KeyboardEvent): void {
     if (event.key !== 'Escape' || cell === null || isLed) return;
@@ -40,8 +42,24 @@ export function FailurePanel({ play }: PanelProps): ReactElement {
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: it only hears the keys of its buttons.
     <div className="failures" data-phase={play.cellPlay.phase ?? 'table'} onKeyDown={onKeyDown}>
+      {!isLed && (
+        <ColumnChoice
+          {...{ texts, shown }}
+          onGroup={(chosen) => goTo({ count, cell: null, group: chosen })}
+          onPage={(index) => {
+            shown.turnTo(index);
+            goTo({
+              count,
+              cell: null,
+              group,
+              isAnswered: predicted.showsAll && address.isAnswered,
+            });
+          }}
+        />
+      )}
       <FailureGrid
         {...{ texts, viewCell }}
+        columns={shown.columns}
         predictions={predicted.predictions}
         openCell={cell}
         chosenColumn={column}
@@ -51,8 +69,11 @@ export function FailurePanel({ play }: PanelProps): ReactElement {
       <p className="failures-legend" aria-hidden="true">
         {texts.missed}
       </p>
+      {group !== 'control-plane' && <p className="failures-note">{texts.app.notes[group]}</p>}
       <p className="failures-caption">
-        {title} · {play.hasMachines ? texts.stopped : texts.instances}: {count}
+        {title}
+        {group === 'control-plane' &&
+          ` · ${play.hasMachines ? texts.stopped : texts.instances}: ${count}`}
       </p>
       {progress === null ? (
         <p role="alert">{texts.failed}</p>
@@ -73,15 +94,18 @@ function TableRow({ play }: PanelProps): ReactElement {
   const { count } = address;
   const page = usePageStore();
   const isInTalk = useStore(page, ({ view }) => view.talk !== null);
+  const { group } = play.shown;
   const hasNext = isInTalk || (column !== undefined && !address.isAnswered);
   return (
     <TableControls
       {...{ texts, hasMachines, count, maxCount }}
+      isControlPlane={group === 'control-plane'}
       showsAll={predicted.showsAll}
       onCount={(next) => goTo({ count: next, cell: null, column })}
       onShowAll={(showsAll) => {
         predicted.setShowsAll(showsAll);
-        if (play.isInClass || address.isAnswered) goTo({ count, cell: null, isAnswered: showsAll });
+        if (play.isInClass || address.isAnswered)
+          goTo({ count, cell: null, group, isAnswered: showsAll });
       }}
       onWhoIsDown={() => changeView(page, { failures: `${count}/who-is-down` })}
       onNext={hasNext ? play.goOn : undefined}
@@ -129,8 +153,8 @@ function CellRow({ play, cell }: PanelProps & { readonly cell: Cell }): ReactEle
 }
 
 /** Returns the next cell that is still hidden, down the column and then in the following ones. */
-function findUntriedCell({ address, viewCell }: TablePlay, open: Cell): Cell | undefined {
-  const cells = listCoveredCells({ count: address.count, cell: null });
+function findUntriedCell({ address, shown, viewCell }: TablePlay, open: Cell): Cell | undefined {
+  const cells = listCoveredCells({ count: address.count, cell: null }, shown.groupColumns);
   const index = cells.findIndex((cell) => getCellKey(cell) === getCellKey(open));
   const inTurn = [...cells.slice(index + 1), ...cells.slice(0, index + 1)];
   return inTurn.find((cell) => viewCell(cell).state === 'hidden');
@@ -145,8 +169,8 @@ function useVoteSplit({ texts, address }: TablePlay, cell: Cell): string {
   });
 }
 
-function closeCell({ address, cell, column, goTo }: TablePlay): void {
-  goTo({ count: address.count, cell: null, column });
+function closeCell({ address, cell, column, shown, goTo }: TablePlay): void {
+  goTo({ count: address.count, cell: null, column, group: shown.group });
   const selector = `[data-cell="${cell && getCellKey(cell)}"]`;
   requestAnimationFrame(() => document.querySelector<HTMLElement>(selector)?.focus());
 }

@@ -8,7 +8,7 @@ import { Workspace } from '../../stage/Workspace';
 import { EmbedLinkContext } from './embedLink';
 import { FailurePanel } from './FailurePanel';
 import { getTableStage } from './tableRun';
-import { PROGRAM_NAMES } from './texts';
+import { askColumnQuestion } from './texts';
 import { useStageLifetime } from './useStageLifetime';
 import { type TablePlay, useTablePlay } from './useTablePlay';
 import './failures.css';
@@ -50,6 +50,9 @@ function findOwnSentence(play: TablePlay, isTouched: boolean): string | undefine
   if (cellPlay.phase !== null) return play.success || undefined;
   if (play.isWaiting) return texts.computing;
   if (isTouched) return undefined;
-  if (column !== undefined) return texts.columnQuestion(PROGRAM_NAMES[column]);
-  return play.isInClass ? texts.title : `${texts.invitation} ${texts.copyNote}`;
+  if (column !== undefined) return askColumnQuestion(column, texts);
+  if (play.isInClass) return texts.title;
+  const { group } = play.shown;
+  const invitation = group === 'control-plane' ? texts.invitation : texts.app.invitations[group];
+  return `${invitation} ${texts.copyNote}`;
 }

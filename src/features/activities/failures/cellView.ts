@@ -1,9 +1,11 @@
 /** Decides what a cell of the failure table shows. */
 
+import { isAppColumn } from '../../../diagnosis/failures/appColumns';
 import {
   type Cell,
   type CellResult,
   getCellKey,
+  getPlannedCheck,
   type TablePlan,
 } from '../../../diagnosis/failures/types';
 import type { Lang } from '../../../i18n/text';
@@ -33,7 +35,7 @@ export function describeCell(
   if (!isShown) return { state: 'hidden', sign: '?', description: texts.notTried };
   const result = results[getCellKey(cell)];
   if (result === undefined) return { state: 'computing', sign: '…', description: texts.computing };
-  return describeResult(result, texts);
+  return describeResult(cell, result, texts);
 }
 
 function findVoidReason(
@@ -42,21 +44,35 @@ function findVoidReason(
   results: CellResults,
   texts: FailureTexts,
 ): string | null {
-  const planned = plan.checks[check];
+  const planned = getPlannedCheck(plan, { column, check });
   if ('missing' in planned) return texts.missing[planned.missing];
   if (plan.outages[column] === undefined) return texts.notRunning;
+  const { kind } = results[getCellKey({ column, check })] ?? {};
+  if (kind === 'failsAnyway' || kind === 'notStopped') return texts[kind];
+  // A column of the app may try the check on another pod or workload than the first column does.
+  if (isAppColumn(column)) return null;
   const usual = results[getCellKey({ column: 'nothing', check })];
   return column !== 'nothing' && usual?.kind === 'fails' ? texts.failsAnyway : null;
 }
 
-function describeResult(result: CellResult, texts: FailureTexts): CellView {
+function describeResult(
+  { column, check }: Cell,
+  result: CellResult,
+  texts: FailureTexts,
+): CellView {
   if (result.kind === 'fails') return { state: 'no', sign: '×', description: texts.no };
   if (result.kind !== 'works') return { state: 'void', sign: '–', description: texts.failsAnyway };
   const { seconds, isDelayed } = result;
   const isLong = seconds >= LONG_SECONDS;
-  if (!isLong && !isDelayed) return { state: 'yes', sign: '✓', description: texts.yes };
+  // The users' time is how long they were watched, unless they had to wait.
+  if (!isDelayed && (!isLong || check === 'users'))
+    return { state: 'yes', sign: '✓', description: texts.yes };
   const duration = formatDuration(seconds, texts);
-  return { state: isLong ? 'yes' : 'late', sign: duration, description: texts.yesAfter(duration) };
+  if (check === 'users')
+    return { state: 'late', sign: duration, description: texts.app.servedAgain(duration) };
+  // Replacing a lost node's pods always takes minutes.
+  const isUsual = isLong && (check === 'lost-node' || !isAppColumn(column));
+  return { state: isUsual ? 'yes' : 'late', sign: duration, description: texts.yesAfter(duration) };
 }
 
 function formatDuration(seconds: number, texts: FailureTexts): string {
@@ -74,7 +90,9 @@ export function describeSuccess(
 ): string {
   if (result?.kind !== 'works') return '';
   const texts = failureTexts[lang];
-  const success = texts.successes[question.check](formatDuration(result.seconds, texts));
+  const hasRecovered = question.check === 'users' && result.isDelayed;
+  const tell = hasRecovered ? texts.app.recovered : texts.successes[question.check];
+  const success = tell(formatDuration(result.seconds, texts));
   return question.column === 'nothing' ? success : `${describeOutage(question, lang)} ${success}`;
 }
 

@@ -1,11 +1,17 @@
-/** Reads and writes the link parameter `failures`, such as `1`, `1/etcd` or `3/etcd/write/answer`. */
+/**
+ * Reads and writes the link parameter `failures`, such as `1`, `1/etcd`, `3/etcd/write/answer`,
+ * `1/workloads` or `1/deployment_web/users`.
+ */
 
 import {
   type Cell,
   CHECKS,
-  COLUMNS,
+  COLUMN_GROUPS,
   type Column,
+  type ColumnGroup,
   getCellKey,
+  getColumnGroup,
+  parseColumn,
 } from '../../../diagnosis/failures/types';
 import { FAILURES_PAGE } from '../../../store/appLocation';
 import { HOME_PICTURES } from '../../../store/homePictures';
@@ -16,6 +22,8 @@ export interface TableAddress {
   readonly cell: Cell | null;
   /** The column that the table is about, while no cell is open. */
   readonly column?: Column | undefined;
+  /** The group of columns that is shown, while neither is chosen. The default is the control plane. */
+  readonly group?: ColumnGroup | undefined;
   /** The cell plays without its question, or the column or the table shows its answers. */
   readonly isAnswered?: boolean | undefined;
 }
@@ -32,26 +40,42 @@ export function countInstanceChoices(machineCount: number): number {
 export function parseTableAddress(text: string, maxCount = Infinity): TableAddress {
   const segments = text.split('/');
   const isAnswered = segments.at(-1) === ANSWER;
-  const [count, columnName, checkName] = isAnswered ? segments.slice(0, -1) : segments;
-  const column = COLUMNS.find((name) => name === columnName);
+  const [count, columnName = '', checkName] = isAnswered ? segments.slice(0, -1) : segments;
+  const column = parseColumn(columnName);
+  const group = COLUMN_GROUPS.find((name) => name === columnName && name !== 'control-plane');
   const check = CHECKS.find((name) => name === checkName);
   return {
     count: Math.min(Number(count) || 1, maxCount),
     cell: column && check ? { column, check } : null,
     ...(column && column !== 'nothing' && checkName === undefined && { column }),
+    ...(group && { group }),
     ...(isAnswered && { isAnswered }),
   };
 }
 
-export function formatTableAddress({ count, cell, column, isAnswered }: TableAddress): string {
-  const subject = cell === null ? column : getCellKey(cell);
+export function getAddressGroup({
+  cell,
+  column,
+  group = 'control-plane',
+}: TableAddress): ColumnGroup {
+  const chosen = cell?.column ?? column;
+  return chosen ? getColumnGroup(chosen) : group;
+}
+
+export function formatTableAddress(address: TableAddress): string {
+  const { count, cell, column, group, isAnswered } = address;
+  const subject = cell ? getCellKey(cell) : (column ?? (group !== 'control-plane' && group));
   return [count, subject, isAnswered && ANSWER].filter(Boolean).join('/');
 }
 
-/** Returns null unless the fragment leads to the table, or to one of its columns or cells. */
+/**
+ * Returns null unless the fragment leads to the control plane's table, or to any column or cell.
+ * Which cells another group has is known only from a run.
+ */
 export function findLinkedAddress(fragment: string): TableAddress | null {
-  const text = /[?&]failures=([\w/-]+)/.exec(fragment)?.[1];
-  return text !== undefined && isTableAddress(text) ? parseTableAddress(text) : null;
+  const text = /[?&]failures=([\w./-]+)/.exec(fragment)?.[1];
+  const address = text !== undefined && isTableAddress(text) ? parseTableAddress(text) : null;
+  return address?.group ? null : address;
 }
 
 /** The game _Who is down?_ has its address in the same parameter. */

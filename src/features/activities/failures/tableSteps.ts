@@ -10,10 +10,10 @@ export const NO_OPTION = 1;
 
 export const OUTAGE_COLUMNS: readonly Column[] = COLUMNS.filter((column) => column !== 'nothing');
 
-/** Lists the cells that an address covers, column by column. */
-export function listCoveredCells({ cell, column }: TableAddress): Cell[] {
+/** Lists the cells that an address covers, column by column. `columns` are those of its group. */
+export function listCoveredCells({ cell, column }: TableAddress, columns = OUTAGE_COLUMNS): Cell[] {
   if (cell !== null) return [cell];
-  return (column ? [column] : OUTAGE_COLUMNS).flatMap(listColumnCells);
+  return (column ? [column] : columns).flatMap(listColumnCells);
 }
 
 function listColumnCells(column: Column): Cell[] {
@@ -25,8 +25,9 @@ function listColumnCells(column: Column): Cell[] {
  * `asksFirst`, a column's questions all come first, since one cell's story tells of the others too.
  */
 export function listTableSteps(
-  { count, cell, column }: TableAddress,
+  { count, cell, column, group }: TableAddress,
   asksFirst = false,
+  groupColumns = OUTAGE_COLUMNS,
 ): TableAddress[] {
   const ask = (asked: Cell): TableAddress => ({ count, cell: asked });
   const answer = (asked: Cell): TableAddress => ({ count, cell: asked, isAnswered: true });
@@ -38,8 +39,8 @@ export function listTableSteps(
     return [...cellSteps, { count, cell: null, column: each, isAnswered: true }];
   }
   if (cell !== null) return [ask(cell), answer(cell)];
-  const columns = column ? [column] : OUTAGE_COLUMNS;
-  return [{ count, cell: null, column }, ...columns.flatMap(listColumnSteps)];
+  const columns = column ? [column] : groupColumns;
+  return [{ count, cell: null, column, group }, ...columns.flatMap(listColumnSteps)];
 }
 
 /** Returns -1 if `address` is no step. */

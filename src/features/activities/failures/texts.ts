@@ -1,9 +1,18 @@
-import type { Check, Column, MissingCheck } from '../../../diagnosis/failures/types';
+import { isAppColumn } from '../../../diagnosis/failures/appColumns';
+import {
+  type Cell,
+  type Check,
+  type Column,
+  type ControlPlaneColumn,
+  getColumnGroup,
+  type MissingCheck,
+} from '../../../diagnosis/failures/types';
 import type { Lang } from '../../../i18n/text';
 import { FAILURES_PAGE } from '../../../store/appLocation';
 import type { FailureQuestion } from '../../session/saved-work/failureMiss';
+import { appColumnTexts } from './appColumnTexts';
 
-export const PROGRAM_NAMES: Readonly<Record<Column, string>> = {
+export const PROGRAM_NAMES: Readonly<Record<ControlPlaneColumn, string>> = {
   nothing: '',
   etcd: 'etcd',
   apiserver: 'kube-apiserver',
@@ -24,7 +33,8 @@ const en = {
     scheduler: ['scheduler', 'sched.'],
     'controller-manager': ['controller manager', 'ctrl. mgr.'],
     'cloud-controller-manager': ['cloud manager', 'cloud'],
-  } satisfies Record<Column, string[]>,
+  } satisfies Record<ControlPlaneColumn, string[]>,
+  app: appColumnTexts.en,
   rows: {
     users: 'Users are served',
     restart: 'A crashed container restarts',
@@ -60,6 +70,7 @@ const en = {
     deployment: 'No Deployment has a running pod.',
     secondNode: 'There is only one worker node.',
     cloud: 'The cluster has no cloud provider.',
+    other: 'Nothing else is left to try this on.',
   } satisfies Record<MissingCheck['missing'], string>,
   down: (name: string, stopped: number, total: number) =>
     stopped === total
@@ -78,6 +89,7 @@ const en = {
   computing: 'Computing…',
   failsAnyway: 'This also fails with nothing down.',
   notRunning: 'This component does not run here.',
+  notStopped: 'Its pods could not be stopped.',
   missed: 'You predicted otherwise.',
   right: 'Right.',
   wrong: 'Not quite.',
@@ -111,6 +123,7 @@ const ko: typeof en = {
     'controller-manager': ['컨트롤러 매니저', '컨트\u200b롤러'],
     'cloud-controller-manager': ['클라우드 매니저', '클라\u200b우드'],
   },
+  app: appColumnTexts.ko,
   rows: {
     users: '사용자 요청 처리',
     restart: '죽은 컨테이너 재시작',
@@ -145,6 +158,7 @@ const ko: typeof en = {
     deployment: '파드가 실행 중인 디플로이먼트가 없어요.',
     secondNode: '워커 노드가 하나뿐이에요.',
     cloud: '클라우드 제공자가 없는 클러스터예요.',
+    other: '시도해 볼 다른 대상이 없어요.',
   },
   down: (name, stopped, total) =>
     stopped === total
@@ -162,6 +176,7 @@ const ko: typeof en = {
   computing: '계산 중…',
   failsAnyway: '아무것도 멈추지 않아도 실패해요.',
   notRunning: '이 클러스터에서는 실행되지 않는 컴포넌트예요.',
+  notStopped: '파드를 멈추지 못했어요.',
   missed: '예측과 달라요.',
   right: '맞았어요.',
   wrong: '예측과 달라요.',
@@ -187,17 +202,38 @@ export const failureTexts = { en, ko };
 
 export type FailureTexts = typeof en;
 
+/** Returns a column's heading. */
+export function getColumnName(column: Column, texts: FailureTexts): string {
+  return isAppColumn(column) ? texts.app.name(column) : (texts.columns[column][0] ?? column);
+}
+
+/** Names what a column stops, for a sentence. It is '' if nothing is down. */
+export function nameOutage(column: Column, texts: FailureTexts): string {
+  return isAppColumn(column) ? texts.app.name(column) : PROGRAM_NAMES[column];
+}
+
+export function askColumnQuestion(column: Column, texts: FailureTexts): string {
+  return texts.columnQuestion(nameOutage(column, texts));
+}
+
+/** Asks a cell's question without its outage. */
+export function askCheck({ column, check }: Cell, texts: FailureTexts): string {
+  const questions = texts.app.questions[getColumnGroup(column)];
+  return questions[check] ?? texts.questions[check];
+}
+
 export function askFailureQuestion(question: FailureQuestion, lang: Lang): string {
-  const { column, check, stoppedCount, instanceCount } = question;
+  const { column, stoppedCount, instanceCount } = question;
   const texts = failureTexts[lang];
   const wasLeader = stoppedCount === 1 && instanceCount > 1 && column !== 'apiserver';
   const outage = wasLeader
-    ? texts.leaderDown(PROGRAM_NAMES[column], instanceCount)
+    ? texts.leaderDown(nameOutage(column, texts), instanceCount)
     : describeOutage(question, lang);
-  return `${outage} ${texts.questions[check]}`;
+  return `${outage} ${askCheck(question, texts)}`;
 }
 
 export function describeOutage(question: FailureQuestion, lang: Lang): string {
   const { column, stoppedCount, instanceCount } = question;
+  if (isAppColumn(column)) return failureTexts[lang].app.down(column);
   return failureTexts[lang].down(PROGRAM_NAMES[column], stoppedCount, instanceCount);
 }

@@ -6,6 +6,7 @@ import {
   type CellResult,
   CHECKS,
   COLUMNS,
+  type Column,
   getCellKey,
   type TablePlan,
 } from '../../../diagnosis/failures/types';
@@ -25,14 +26,14 @@ export interface OpenTable {
 
 export type CellResults = Readonly<Record<string, CellResult>>;
 
-const ALL_CELLS = CHECKS.flatMap((check) => COLUMNS.map((column) => ({ check, column })));
-
-/** The first column is shown without a prediction. A lost node's row takes the longest. */
-const FILL_ORDER = ALL_CELLS.toSorted(
-  (a, b) =>
-    Number(a.column !== 'nothing') - Number(b.column !== 'nothing') ||
-    Number(a.check === 'lost-node') - Number(b.check === 'lost-node'),
-);
+/** The column `nothing` is shown without a prediction. A lost node's row takes the longest. */
+export function listCellsToFill(columns: readonly Column[]): Cell[] {
+  return CHECKS.flatMap((check) => columns.map((column) => ({ check, column }))).toSorted(
+    (a, b) =>
+      Number(a.column !== 'nothing') - Number(b.column !== 'nothing') ||
+      Number(a.check === 'lost-node') - Number(b.check === 'lost-node'),
+  );
+}
 
 export function useOpenTable(
   page: Orrery,
@@ -54,21 +55,23 @@ export function useOpenTable(
   );
 }
 
-/** `wanted` comes first. While `isBusy`, the other cells wait, so that its story plays smoothly. */
+/** `wanted` comes first. While `isBusy`, the other `cells` wait, so that its story plays smoothly. */
 export function useCellResults(
   { session }: Orrery,
   table: OpenTable | undefined,
   wanted: Cell | null,
   isBusy: boolean,
+  cells: readonly Cell[] = listCellsToFill(COLUMNS),
 ): { readonly results: CellResults; readonly progress: number; readonly error: Error | null } {
   const [known, setKnown] = useState<{ table?: OpenTable; results: CellResults }>({ results: {} });
   const results = known.table === table ? known.results : {};
-  const queue = [...(wanted ? [wanted] : []), ...(isBusy ? [] : FILL_ORDER)];
-  const missing = queue.map(getCellKey).find((key) => !(key in results));
+  const queue = [...(wanted ? [wanted] : []), ...(isBusy ? [] : cells)];
+  const isKnown = (it: Cell) => getCellKey(it) in results;
+  const { column, check } = queue.find((it) => !isKnown(it)) ?? {};
   const { error } = useAsync(
     async (signal) => {
-      const cell = ALL_CELLS.find((it) => getCellKey(it) === missing);
-      if (table === undefined || cell === undefined) return;
+      if (table === undefined || column === undefined || check === undefined) return;
+      const cell = { column, check };
       const result = await queryCell(session, table, cell, signal);
       signal.throwIfAborted();
       setKnown((last) => ({
@@ -76,9 +79,10 @@ export function useCellResults(
         results: { ...(last.table === table && last.results), [getCellKey(cell)]: result },
       }));
     },
-    [session, table, missing],
+    [session, table, column, check],
   );
-  return { results, progress: Object.keys(results).length / ALL_CELLS.length, error };
+  const progress = cells.length === 0 ? 0 : cells.filter(isKnown).length / cells.length;
+  return { results, progress, error };
 }
 
 /** Opening a cell cancels the queries that wait. The worker computes on, so asking again is free. */

@@ -1,7 +1,8 @@
 /** Keeps the predictions of the failure table, and sends a wrong one to Review. */
 
 import { useEffect, useState } from 'react';
-import { type Cell, getCellKey } from '../../../diagnosis/failures/types';
+import { isAppColumn } from '../../../diagnosis/failures/appColumns';
+import { type Cell, type Column, getCellKey } from '../../../diagnosis/failures/types';
 import { useOrreryState } from '../../../hooks/useOrrery';
 import { useStored } from '../../../hooks/useStored';
 import { getWorkKey, isOwnWork } from '../../../store/shownWork';
@@ -35,6 +36,7 @@ export function usePredictions(
   table: OpenTable | undefined,
   results: CellResults,
   isInClass: boolean,
+  groupColumns: readonly Column[],
 ): Predictions {
   const { count } = address;
   const scenarioId = useOrreryState(({ run }) => run?.input.scenario.id);
@@ -52,11 +54,11 @@ export function usePredictions(
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: the address is compared as text.
   useEffect(() => {
-    const entries = listCoveredCells(address).map(toEntry);
+    const entries = listCoveredCells(address, groupColumns).map(toEntry);
     const isAskedAgain = isInClass && address.cell !== null;
     if (address.isAnswered) setOpened((last) => [...last, ...entries]);
     else if (isAskedAgain) setOpened((last) => last.filter((entry) => !entries.includes(entry)));
-  }, [formatTableAddress(address), isInClass]);
+  }, [formatTableAddress(address), isInClass, groupColumns.length]);
 
   useEffect(() => {
     if (unjudged === null || result === undefined) return;
@@ -87,7 +89,8 @@ export function usePredictions(
       if (!isInClass) setOpened([...opened, toEntry(cell)]);
       if (works === undefined || table === undefined) return;
       updateStored(key, (stored) => ({ ...stored, [getCellKey(cell)]: works }));
-      if (isOwn) setUnjudged({ table, cell, works });
+      // Review asks without the cluster, so it cannot ask about one app's own parts.
+      if (isOwn && !isAppColumn(cell.column)) setUnjudged({ table, cell, works });
     },
   };
 }

@@ -1,7 +1,7 @@
 /** Lets a clicker go through the failure table, and the class vote on each cell. */
 
 import { useEffect, useRef } from 'react';
-import type { Cell, CellResult } from '../../../diagnosis/failures/types';
+import type { Cell, CellResult, Column } from '../../../diagnosis/failures/types';
 import { type Orrery, useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { requestActivityExit } from '../../../store/actions/activity';
 import { type Direction, formatPosition, type Question, TALK_RULES } from '../../../store/activity';
@@ -10,7 +10,12 @@ import { isPresented } from '../../../store/view';
 import { buildLink } from '../../session/links/buildLink';
 import { findClassChoice } from '../../tools/activity/poll';
 import { useActivity } from '../../tools/activity/useActivity';
-import { findLinkedAddress, formatTableAddress, type TableAddress } from './tableAddress';
+import {
+  findLinkedAddress,
+  formatTableAddress,
+  getAddressGroup,
+  type TableAddress,
+} from './tableAddress';
 import {
   findAdjacentStep,
   findStepIndex,
@@ -33,6 +38,8 @@ export function isBeforeClass({ view }: State): boolean {
 interface TableActivity {
   readonly stage: Orrery;
   readonly address: TableAddress;
+  /** The columns with an outage in the address's group. */
+  readonly groupColumns: readonly Column[];
   readonly isLoading: boolean;
   readonly cellPlay: CellPlay;
   readonly question: string;
@@ -63,7 +70,13 @@ export function useTableActivity(table: TableActivity): TableMoves {
   const partLink = useOrreryState(({ view: { talk } }) => talk?.parts[talk.index]?.target ?? '');
   const covered = findLinkedAddress(partLink);
   const asksFirst = isInClass && covered !== null;
-  const steps = listTableSteps({ cell: null, ...covered, count: address.count }, asksFirst);
+  const steps = covered
+    ? listTableSteps({ ...covered, count: address.count }, asksFirst)
+    : listTableSteps(
+        { count: address.count, cell: null, group: getAddressGroup(address) },
+        false,
+        table.groupColumns,
+      );
   const isAnswered = cellPlay.phase === null ? address.isAnswered : cellPlay.phase !== 'asked';
   const index = findStepIndex(steps, { ...address, isAnswered });
   /** Where the presenter has left the steps for another cell. */

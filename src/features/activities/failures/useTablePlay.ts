@@ -19,8 +19,15 @@ import { countInstanceChoices } from './tableAddress';
 import { hasStoryEnded, isAtCellEnding } from './tableRun';
 import { askFailureQuestion, type FailureTexts, failureTexts } from './texts';
 import { type CellPlay, useCellPlay } from './useCellPlay';
-import { type CellResults, type OpenTable, useCellResults, useOpenTable } from './useFailureTable';
+import {
+  type CellResults,
+  listCellsToFill,
+  type OpenTable,
+  useCellResults,
+  useOpenTable,
+} from './useFailureTable';
 import { type Predictions, usePredictions } from './usePredictions';
+import { type ShownColumns, useShownColumns } from './useShownColumns';
 import { isBeforeClass, type TableMoves, useTableActivity } from './useTableActivity';
 import { type TablePlace, useTableAddress } from './useTableAddress';
 
@@ -41,6 +48,7 @@ export interface TablePlay extends TablePlace, TableMoves {
   readonly success: string;
   readonly predicted: Predictions;
   readonly isInClass: boolean;
+  readonly shown: ShownColumns;
   viewCell(cell: Cell): CellView;
 }
 
@@ -67,8 +75,11 @@ export function useTablePlay(stage: Orrery): TablePlay {
     (state) => state.request.playing !== null && !hasStoryEnded(state),
   );
   const isBusy = address.cell !== null && isTelling;
-  const { results, progress, error } = useCellResults(stage, table, address.cell, isBusy);
-  const predicted = usePredictions(address, table, results, isInClass);
+  const shown = useShownColumns(address, table?.plan);
+  const { groupColumns } = shown;
+  const cells = listCellsToFill(shown.columns);
+  const { results, progress, error } = useCellResults(stage, table, address.cell, isBusy, cells);
+  const predicted = usePredictions(address, table, results, isInClass, groupColumns);
   const isVoid = (it: Cell) =>
     describeCell(it, table?.plan, results, false, texts).state === 'void';
   const cell = address.cell && !isVoid(address.cell) ? address.cell : null;
@@ -101,7 +112,7 @@ export function useTablePlay(stage: Orrery): TablePlay {
   const success = asked && hasEnded ? describeSuccess(asked, result, lang) : '';
   const isLoading = table === undefined && openError === null;
   const moves = useTableActivity({
-    ...{ stage, address, cellPlay, question, isVoid, goTo },
+    ...{ stage, address, groupColumns, cellPlay, question, isVoid, goTo },
     predict: predicted.predict,
     isLoading,
     showsSuccess: success !== '',
@@ -113,6 +124,7 @@ export function useTablePlay(stage: Orrery): TablePlay {
     ...place,
     ...moves,
     ...{ texts, hasMachines, maxCount, cell, cellPlay, question, predicted, isInClass },
+    shown,
     success,
     isWaiting: isLoading && (cell !== null || isInClass),
     progress: (openError ?? error) ? null : progress,

@@ -1,5 +1,6 @@
 /** A cell, a column or the whole failure table of one cluster, as a talk or an assignment gets it. */
 
+import { isAppColumn } from '../../../diagnosis/failures/appColumns';
 import type { Lang, LocalizedText } from '../../../i18n/text';
 import { parseLink } from '../../../protocols/link/link';
 import type { Library } from '../../../store/services/library';
@@ -10,7 +11,11 @@ import {
   type TableAddress,
   withTableAddress,
 } from '../../activities/failures/tableAddress';
-import { askFailureQuestion, failureTexts, PROGRAM_NAMES } from '../../activities/failures/texts';
+import {
+  askColumnQuestion,
+  askFailureQuestion,
+  failureTexts,
+} from '../../activities/failures/texts';
 import { loadTableCluster, type TableCluster } from './tableClusters';
 import { tablePickerTexts } from './texts';
 
@@ -30,7 +35,7 @@ export function pickTable(cluster: TableCluster, chosen: TableAddress): PickedTa
   };
 }
 
-/** Returns null unless `text` is a link to a table, or to a column or a cell with an outage. */
+/** Returns null unless `text` is a link to the control plane's table, or to a column or a cell with an outage. */
 export async function pickLinkedTable(text: string, library: Library): Promise<PickedTable | null> {
   const { failures } = (await parseLink(text)).link.view;
   if (failures === undefined || !isTableAddress(failures)) return null;
@@ -38,7 +43,7 @@ export async function pickLinkedTable(text: string, library: Library): Promise<P
   if (cluster === null) return null;
   const maxCount = countInstanceChoices(cluster.machineCount);
   const address = parseTableAddress(failures, maxCount);
-  return address.cell?.column === 'nothing' ? null : pickTable(cluster, address);
+  return address.cell?.column === 'nothing' || address.group ? null : pickTable(cluster, address);
 }
 
 function formatTitle(cluster: TableCluster, address: TableAddress, lang: Lang): string {
@@ -48,6 +53,7 @@ function formatTitle(cluster: TableCluster, address: TableAddress, lang: Lang): 
   const counts = { stoppedCount: stopped, instanceCount: total };
   if (cell) return `${askFailureQuestion({ ...cell, ...counts }, lang)} (${name[lang]})`;
   const texts = failureTexts[lang];
-  const subject = column ? texts.columnQuestion(PROGRAM_NAMES[column]) : texts.title;
+  const subject = column ? askColumnQuestion(column, texts) : texts.title;
+  if (column && isAppColumn(column)) return `${subject} (${name[lang]})`;
   return `${subject} (${name[lang]}, ${tablePickerTexts[lang].instances(stopped, total)})`;
 }

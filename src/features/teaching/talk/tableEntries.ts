@@ -1,9 +1,9 @@
 /** What a talk's handout prints for a column or the whole of the failure table: a grid and its key. */
 
-import { CHECKS } from '../../../diagnosis/failures/types';
+import { CHECKS, type Check } from '../../../diagnosis/failures/types';
 import type { Lang } from '../../../i18n/text';
 import type { CellAnswer } from '../../activities/failures/computeAnswers';
-import { failureTexts } from '../../activities/failures/texts';
+import { askCheck, failureTexts, getColumnName } from '../../activities/failures/texts';
 import type { GridEntry } from '../export/handout';
 
 const en = {
@@ -20,23 +20,28 @@ export const gridTexts = { en, ko };
 
 /** It takes nothing from the cells but which of them cannot be asked. */
 export function buildEmptyGrid(cells: readonly CellAnswer[], lang: Lang): GridEntry {
-  const { rows, questions } = failureTexts[lang];
+  const texts = failureTexts[lang];
+  const column = cells[0]?.column ?? 'nothing';
+  const getHeading = (check: Check) =>
+    `${texts.rows[check]}\n${askCheck({ column, check }, texts)}`;
   return {
     caption: gridTexts[lang].instructions,
-    rows: listRows(cells, lang, (check) => `${rows[check]}\n${questions[check]}`, false),
+    rows: listRows(cells, lang, getHeading, false),
     notes: [],
   };
 }
 
 /** A column has its reasons beside its answers, and the table below them. */
 export function buildKeyGrid(title: string, cells: readonly CellAnswer[], lang: Lang): GridEntry {
-  const { rows, columns } = failureTexts[lang];
+  const texts = failureTexts[lang];
   const notes = cells.flatMap(({ column, check, reason }) =>
-    reason ? { lead: `${columns[column][0]} · ${rows[check]}`, statement: reason[lang] } : [],
+    reason
+      ? { lead: `${getColumnName(column, texts)} · ${texts.rows[check]}`, statement: reason[lang] }
+      : [],
   );
   return {
     caption: title,
-    rows: listRows(cells, lang, (check) => rows[check], true),
+    rows: listRows(cells, lang, (check) => texts.rows[check], true),
     notes: isOneColumn(cells) ? [] : notes,
   };
 }
@@ -53,7 +58,7 @@ function listRows(
 ): string[][] {
   const hasReasons = isOneColumn(cells);
   const columns = [...new Set(cells.map(({ column }) => column))];
-  const names = columns.map((column) => failureTexts[lang].columns[column][0] ?? '');
+  const names = columns.map((column) => getColumnName(column, failureTexts[lang]));
   const rows = CHECKS.map((check) => {
     const row = cells.filter((cell) => cell.check === check);
     const views = row.map((cell) => cell.views[lang]);

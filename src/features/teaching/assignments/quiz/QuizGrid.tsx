@@ -8,11 +8,10 @@ import type { Quiz, QuizChoices, QuizQuestion } from '../../../../protocols/assi
 import { findChoice } from '../../../../scenario/grading/gradeQuiz';
 import type { CellView } from '../../../activities/failures/cellView';
 import { FailureGrid } from '../../../activities/failures/FailureGrid';
-import { listCoveredCells, YES_OPTION } from '../../../activities/failures/tableSteps';
+import { parseTableAddress } from '../../../activities/failures/tableAddress';
+import { YES_OPTION } from '../../../activities/failures/tableSteps';
 import { failureTexts } from '../../../activities/failures/texts';
 import { useQuizTexts } from './quizTexts';
-
-const ALL_CELLS = listCoveredCells({ count: 1, cell: null });
 
 interface Props {
   readonly quiz: Quiz;
@@ -24,6 +23,7 @@ interface Props {
 export function QuizGrid({ quiz, choices, open, onOpen }: Props): ReactElement {
   const texts = failureTexts[useOrreryState(({ view }) => view.lang)];
   const { notAsked } = useQuizTexts();
+  const cells = quiz.questions.flatMap(({ id }) => parseTableAddress(`1/${id}`).cell ?? []);
   const findQuestion = (cell: Cell) => quiz.questions.find(({ id }) => id === getCellKey(cell));
   function viewCell(cell: Cell): CellView {
     const question = findQuestion(cell);
@@ -39,9 +39,9 @@ export function QuizGrid({ quiz, choices, open, onOpen }: Props): ReactElement {
     <div className="failures">
       <FailureGrid
         {...{ texts, viewCell }}
-        columns={[...new Set(ALL_CELLS.filter(findQuestion).map(({ column }) => column))]}
+        columns={[...new Set(cells.map(({ column }) => column))]}
         predictions={Object.fromEntries(predictions)}
-        openCell={ALL_CELLS.find((cell) => getCellKey(cell) === open?.id) ?? null}
+        openCell={cells.find((cell) => getCellKey(cell) === open?.id) ?? null}
         onPress={(cell) => onOpen(findQuestion(cell))}
       />
     </div>
