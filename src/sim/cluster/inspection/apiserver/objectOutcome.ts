@@ -1,3 +1,4 @@
+import { sumBy } from '../../../base/kernel/lists';
 import { KINDS } from '../../../control-plane/apiserver/kinds';
 import {
   decodeStoredObject,
@@ -14,6 +15,7 @@ import {
   type Mvcc,
   toPrefixInterval,
 } from '../../../kube/etcd-api/keys';
+import { countMissingPods, POD_KEEPERS } from './missingPods';
 import { createObjectQueries } from './objectQueries';
 
 /**
@@ -86,6 +88,9 @@ export function getObjectOutcome(world: ClusterWorld): ObjectOutcome {
       RESOURCE_GETTERS.find(([name]) => name === resource)?.[1](store);
     // These are not enumerable, because their keys are questions and cannot be listed.
     Object.defineProperties(outcome, createObjectQueries(getObjects, countPods));
+    Object.defineProperty(outcome, 'workloads', {
+      get: () => ({ missing: sumBy(MISSING_POD_COUNTERS, (count) => count(store)) }),
+    });
     outcomeCache.set(store.keys, outcome);
   }
   return outcome;
@@ -99,19 +104,23 @@ function memoizeByPrefix<O extends KubeObject, T>(
   prefix: string,
   compute: (objects: readonly O[]) => T,
 ): (store: Mvcc) => T {
-  let last: { readonly histories: readonly KeyHistory[]; readonly value: T } | null = null;
+  let last: {
+    readonly histories: readonly KeyHistory[];
+    readonly objects: readonly (O | null)[];
+    readonly value: T;
+  } | null = null;
   return (store) => {
     const histories = getKeyHistories(store, toPrefixInterval(prefix));
-    const isSame =
-      last?.histories.length === histories.length &&
-      last.histories.every((history, i) => history === histories[i]);
-    if (last === null || !isSame) {
-      const kvs = histories.flatMap((history) => history.at(store.revision) ?? []);
-      // All objects under a resource's prefix have that resource's kind.
-      last = {
-        histories,
-        value: compute(kvs.filter(holdsValidObject).map((kv) => decodeStoredObject(kv) as O)),
-      };
+    const known = last;
+    const isKnown = (history: KeyHistory, i: number) => history === known?.histories[i];
+    if (last === null || last.histories.length !== histories.length || !histories.every(isKnown)) {
+      const objects = histories.map((history, i) => {
+        if (isKnown(history, i)) return known?.objects[i] ?? null;
+        const kv = history.at(store.revision);
+        // All objects under a resource's prefix have that resource's kind.
+        return kv && holdsValidObject(kv) ? (decodeStoredObject(kv) as O) : null;
+      });
+      last = { histories, objects, value: compute(objects.filter((object) => object !== null)) };
     }
     return last.value;
   };
@@ -119,6 +128,10 @@ function memoizeByPrefix<O extends KubeObject, T>(
 
 const getPodCounts = memoizeByPrefix('/registry/pods/', countPodsByGroup);
 const getEventReasons = memoizeByPrefix('/registry/events/', groupEventsByReason);
+/** An own app asks after every write, until it opens. */
+const MISSING_POD_COUNTERS = KINDS.filter(({ resource }) => POD_KEEPERS.includes(resource)).map(
+  ({ prefix }) => memoizeByPrefix(prefix, countMissingPods),
+);
 const RESOURCE_GETTERS = KINDS.map(
   ({ resource, prefix }) =>
     [

@@ -3,7 +3,6 @@
  * See docs/scenario/expectations.md.
  */
 
-import { sumBy } from '../../../base/kernel/lists';
 import { createLookup } from '../../../base/kernel/lookup';
 import {
   addAuthenticatedGroup,
@@ -13,12 +12,10 @@ import { EMPTY_ATTRIBUTES, ruleAllows } from '../../../control-plane/apiserver/a
 import { KINDS } from '../../../control-plane/apiserver/kinds';
 import { getUnusualValue } from '../../../control-plane/apiserver/server/etcdClient';
 import type { UserInfo } from '../../../control-plane/apiserver/types';
-import { isReady } from '../../../kube/api/conditions';
 import type { EndpointSlice } from '../../../kube/api/endpoints';
 import { matchesRequirements, tryParseSelector } from '../../../kube/api/labelSelectors';
 import type { PolicyRule, Role, RoleBinding, Subject } from '../../../kube/api/rbac';
 import type { KubeObject, Pod } from '../../../kube/api/types';
-import { getReplicaCounts, type WorkloadObject } from '../controller-manager/ownerChain';
 
 /** Returns a resource's objects by `NAMESPACE/NAME`; undefined for an unknown resource. */
 type GetObjects = (resource: string) => Readonly<Record<string, KubeObject>> | undefined;
@@ -31,7 +28,6 @@ export function createObjectQueries(
     select: { value: createLookup((query) => selectObjects(query, getObjects, countPods)) },
     endpoints: { value: createLookup((service) => countEndpoints(service, getObjects)) },
     encrypted: { value: createLookup((key) => isEncrypted(key, getObjects)) },
-    workloads: { get: () => ({ missing: countMissingPods(getObjects) }) },
     rights: { value: createLookup((subject) => listRights(subject, getObjects)) },
     can: { value: createLookup((query) => isAllowed(query, getObjects)) },
   };
@@ -47,32 +43,6 @@ function isEncrypted(key: string, getObjects: GetObjects): boolean | undefined {
 /** A caller has to know the type of the resource that it names. */
 function listObjects<O extends KubeObject>(getObjects: GetObjects, resource: string): O[] {
   return Object.values(getObjects(resource) ?? {}) as O[];
-}
-
-const POD_KEEPERS = [
-  'deployments',
-  'statefulsets',
-  'daemonsets',
-  'replicasets',
-  'replicationcontrollers',
-];
-
-/** Counts the pods that are meant to stay Ready, and are not. A pod without an owner wants itself. */
-function countMissingPods(getObjects: GetObjects): number {
-  const listRoots = <O extends KubeObject>(resource: string) =>
-    listObjects<O>(getObjects, resource).filter(
-      ({ metadata }) => !metadata.ownerReferences?.length,
-    );
-  const barePods = listRoots<Pod>('pods').filter(
-    (pod) => pod.spec.restartPolicy === 'Always' && !isReady(pod),
-  );
-  const missing = sumBy(POD_KEEPERS.flatMap(listRoots<WorkloadObject>), (workload) => {
-    // Only its controller knows how many pods a DaemonSet wants.
-    if (workload.kind === 'DaemonSet' && !workload.status?.observedGeneration) return 1;
-    const { have, wanted } = getReplicaCounts(workload);
-    return Math.max(0, wanted - have);
-  });
-  return barePods.length + missing;
 }
 
 /** `RESOURCE [in NAMESPACE] [on NODE] [with SELECTOR]`. */
