@@ -73,6 +73,10 @@ const BENCHMARKS: Readonly<
   'old-links': async (options) => (await import('./oldLinks')).benchOldLinks(options),
   answer: async (options) => (await import('./answer')).benchAnswer(options),
   'own-app': async (options) => (await import('./ownApp')).benchOwnApp(options),
+  'large-app': async ({ names: [pods = 500], ...options }) =>
+    (await import('./ownApp')).benchLargeApp(Number(pods), options),
+  'app-size': async ({ names: [pods = 500] }) =>
+    (await import('./appSize')).benchAppSize(Number(pods)),
   touch: async (options) => (await import('./touch')).benchTouch(options),
   opening: async (options) => (await import('./opening')).benchOpening(options),
   comparison: async (options) => (await import('./comparison')).benchComparison(options),

@@ -137,7 +137,7 @@ export async function benchMemory({ names }: { names: readonly string[] }): Prom
   };
 }
 
-function createHeapMeter(): () => number {
+export function createHeapMeter(): () => number {
   setFlagsFromString('--expose-gc');
   const collect: () => void = runInNewContext('gc');
   return () => {

@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 
-export const MAX_MANIFESTS = 500;
+export const MAX_MANIFESTS = 2_500;
 
 /**
  * Manifests in `kubectl apply` format. kubectl and the API server validate them during the run, so
