@@ -50,7 +50,7 @@ const en = {
       scale: 'You scale another workload up by one. Does its new pod start?',
     },
     nodes: {
-      users: 'Are all users served, at once or after a while?',
+      users: 'Are all users served, immediately or after a while?',
       restart: 'A container on another node crashes. Does it restart?',
       'lost-node': 'Are the Deployments’ lost pods replaced on other nodes?',
     },
