@@ -11,7 +11,7 @@ interface Props {
   /** Shows a line in the editor. */
   readonly onPlace: (place: NonNullable<ReportItem['place']>) => void;
   /** Adds a file to the app, and runs it. */
-  readonly onAdd?: (file: ManifestFile) => void;
+  readonly onAdd?: ((file: ManifestFile) => void) | undefined;
 }
 
 export function ReportList({ items, onPlace, onAdd }: Props) {
