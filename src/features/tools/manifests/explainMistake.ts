@@ -89,7 +89,7 @@ const EXPLANATIONS: readonly (readonly [pattern: RegExp, text: LocalizedText])[]
     },
   ],
   [
-    /unknown field/,
+    /unknown field|field not declared in schema/,
     {
       en: 'There is no such field at this level. Check its spelling and its indentation.',
       ko: '이 수준에는 이런 필드가 없어요. 철자와 들여쓰기를 확인해 주세요.',

@@ -10,6 +10,9 @@ import type { CommandError, KubectlState } from './types';
 
 type FieldPath = readonly (string | number)[];
 
+/** Server-side apply answers a mistake in an object's fields with status 500. */
+const APPLY_PATCH_ERROR = /failed to (?:create typed patch object|convert new object)/;
+
 /**
  * Lists the scenario's rejected objects, each with the path of the invalid field in the document.
  */
@@ -49,8 +52,9 @@ function findApplyPath(
 
 /** Whether the error is caused by the object rather than by the cluster's current condition. */
 export function isObjectError({ status, text }: CommandError): boolean {
-  const { code = 0 } = status ?? {};
-  return status === null ? !isConnectionError(text) : code >= 400 && code < 500;
+  if (status === null) return !isConnectionError(text);
+  const { code = 0, message = '' } = status;
+  return (code >= 400 && code < 500) || APPLY_PATCH_ERROR.test(message);
 }
 
 interface FieldError {
@@ -75,7 +79,11 @@ export function getFieldErrors({ status, text }: CommandError): readonly FieldEr
   const unknownFields = [...message.matchAll(/unknown field "([^"]+)"/g)];
   // The Go struct name precedes the field's path from the object root.
   const typeErrors = [...message.matchAll(/Go struct field \w+\.(\S+) of type/g)];
-  const paths = [...unknownFields, ...typeErrors].map(([, field = '']) => parseFieldPath(field));
+  // Server-side apply selects a list's item by its keys, as in `containers[name="web"]`.
+  const patchErrors = [...message.matchAll(/\s\.(\S+): (?:field not declared|expected )/g)];
+  const paths = [...unknownFields, ...typeErrors, ...patchErrors].map(([, field = '']) =>
+    parseFieldPath(field),
+  );
   return (paths.length === 0 ? [[]] : paths).map((field) => ({ field, message }));
 }
 
