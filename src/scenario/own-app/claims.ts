@@ -10,22 +10,30 @@ export interface Claim {
   readonly className: string | null;
   /** Pods on several nodes can mount it. */
   readonly isShared: boolean;
+  /** It names its volume, or selects it by labels. */
+  readonly picksVolume: boolean;
 }
 
-export type AppStorage = Pick<StorageSpec, 'className' | 'otherProvisioners' | 'fileShares'>;
+export type AppStorage = Pick<
+  StorageSpec,
+  'className' | 'isDefaultClass' | 'otherProvisioners' | 'fileShares'
+>;
 
 const OWN_PROVISIONERS = [PROVISIONERS.csi, 'kubernetes.io/no-provisioner'];
 
 /** Includes the templates of StatefulSets and of ephemeral volumes. */
 export function listClaims(manifests: readonly Manifest[]): Claim[] {
   return manifests.flatMap(listClaimObjects).map((claim) => {
-    const { storageClassName, accessModes } = asFields(getField(claim, 'spec'));
+    const { storageClassName, accessModes, volumeName, selector } = asFields(
+      getField(claim, 'spec'),
+    );
     const className =
       getField(claim, 'metadata', 'annotations', 'volume.beta.kubernetes.io/storage-class') ??
       storageClassName;
     return {
       className: typeof className === 'string' ? className : null,
       isShared: toList(accessModes).some((mode) => String(mode).endsWith('Many')),
+      picksVolume: Boolean(volumeName ?? selector),
     };
   });
 }
@@ -59,10 +67,16 @@ export function chooseStorage(manifests: readonly Manifest[]): AppStorage {
     className === 'standard' ||
     names.has(className) ||
     !volumeClasses.has(className);
-  const needsShares = listClaims(manifests).some((claim) => claim.isShared && isProvisioned(claim));
+  const claims = listClaims(manifests);
+  // With a default class, such a claim would no longer match its volume.
+  const needsNoDefault =
+    volumeClasses.has('') &&
+    claims.some(({ className, picksVolume }) => className === null && picksVolume);
+  const needsShares = claims.some((claim) => claim.isShared && isProvisioned(claim));
   return {
     // A class cannot be changed, so the cluster's own makes way for the app's.
     ...(names.has('standard') && { className: 'orrery-default' }),
+    ...(needsNoDefault && { isDefaultClass: false }),
     ...(otherProvisioners.length > 0 && { otherProvisioners }),
     ...(needsShares && { fileShares: true }),
   };

@@ -41,10 +41,9 @@ export function listMissingObjects(manifests: readonly Manifest[]): MissingObjec
     const lacks = (key: string) => existing === undefined || !hasKey(existing, key);
     const first = group.find(({ keys }) => existing === undefined || keys.some(lacks));
     if (first === undefined) return [];
-    const entries = group.flatMap(({ keys, expectedKeys, isMounted }) =>
-      [...keys.filter(lacks), ...(existing ? [] : expectedKeys)].map(
-        // Most programs accept a file with only a comment.
-        (key) => [key, isMounted ? `# ${MADE_UP_VALUE}` : MADE_UP_VALUE] as const,
+    const entries = group.flatMap((use) =>
+      [...use.keys.filter(lacks), ...(existing ? [] : use.expectedKeys)].map(
+        (key) => [key, makeUpValue(use, key)] as const,
       ),
     );
     const data = Object.fromEntries(entries);
@@ -59,6 +58,12 @@ export function listMissingObjects(manifests: readonly Manifest[]): MissingObjec
       { kind, name, keys: existing ? Object.keys(data) : [], user: { index, path }, standIn },
     ];
   });
+}
+
+/** Most programs accept a file with only a comment. A Secret can have no other text. */
+function makeUpValue({ kind, isMounted, texts }: ObjectReference, key: string): string {
+  if (!isMounted) return MADE_UP_VALUE;
+  return (kind === 'ConfigMap' && texts?.get(key)) || `# ${MADE_UP_VALUE}`;
 }
 
 function hasKey(manifest: Manifest, key: string): boolean {

@@ -16,6 +16,8 @@ export interface ObjectReference {
   readonly keys: readonly string[];
   /** The container expects these too, as variables or as files. */
   readonly expectedKeys: readonly string[];
+  /** Texts with which the container would run, for those files that cannot be empty. */
+  readonly texts?: ReadonlyMap<string, string>;
   /** Its keys become files. */
   readonly isMounted: boolean;
 }
@@ -24,6 +26,8 @@ const ENV_SOURCES = [
   { kind: 'Secret', whole: 'secretRef', single: 'secretKeyRef' },
   { kind: 'ConfigMap', whole: 'configMapRef', single: 'configMapKeyRef' },
 ] as const;
+/** Keeps a container running whose program is a script. */
+const WAITING_SCRIPT = '#!/bin/sh\nwhile true; do sleep 3600; done\n';
 const VALID_KEY = /^[\w.-]+$/;
 
 export function listReferences(manifest: Manifest): ObjectReference[] {
@@ -102,11 +106,21 @@ function listVolumeReferences(volume: Fields, pod: Fields, path: FieldPath): Obj
   );
   // The kubelet skips a volume that no container mounts.
   if (mounts.length === 0) return claims;
-  const files = mounts.flatMap(({ container, mount }) => listUsedFiles(container, mount));
+  const texts = new Map(
+    mounts.flatMap(({ container, mount }) => [
+      ...listHiddenFiles(container, mount),
+      ...(isLongRunning(container, pod) ? listMainScripts(container, mount) : []),
+    ]),
+  );
+  const files = [
+    ...mounts.flatMap(({ container, mount }) => listUsedFiles(container, mount)),
+    ...texts.keys(),
+  ];
   const sources = [volume, ...toList(getField(volume, 'projected', 'sources'))].map(asFields);
   const referToFiles = (kind: ObjectReference['kind'], source: unknown) =>
     refer(kind, source, path, {
       isMounted: true,
+      texts,
       expectedKeys: getField(source, 'items') === undefined ? files : [],
     });
   return [
@@ -118,13 +132,45 @@ function listVolumeReferences(volume: Fields, pod: Fields, path: FieldPath): Obj
   ];
 }
 
-/** Lists the file that a mount picks, or else those of its files that the command names. */
-function listUsedFiles({ command, args }: Fields, { subPath, mountPath }: Fields): string[] {
-  if (subPath) return [subPath].filter(isValidKey);
+/** Returns the key that a mount shows at a path, or null if it shows none there. */
+function findKey({ subPath, mountPath }: Fields, path: string): string | null {
   const folder = `${String(mountPath).replace(/\/$/, '')}/`;
-  return [...toList(command), ...toList(args)]
-    .flatMap((text) => String(text).split(/[^\w./-]+/))
-    .filter((word) => word.startsWith(folder))
-    .map((word) => word.slice(folder.length))
-    .filter(isValidKey);
+  const key = subPath
+    ? path === mountPath && subPath
+    : path.startsWith(folder) && path.slice(folder.length);
+  return isValidKey(key) ? key : null;
+}
+
+function listWords(...commands: readonly unknown[]): string[] {
+  return commands.flatMap(toList).flatMap((text) => String(text).match(/[\w./-]+/g) ?? []);
+}
+
+/** Lists the file that a mount picks, or else those of its files that a command or a probe names. */
+function listUsedFiles(container: Fields, mount: Fields): string[] {
+  const probes = ['startupProbe', 'readinessProbe', 'livenessProbe'].map((probe) =>
+    getField(container, probe, 'exec', 'command'),
+  );
+  const paths = [
+    String(mount.mountPath),
+    ...listWords(container.command, container.args, ...probes),
+  ];
+  return paths.flatMap((path) => findKey(mount, path) ?? []);
+}
+
+/** Lists the image's own files that a mount replaces, such as the configuration of nginx. */
+function listHiddenFiles({ image }: Fields, mount: Fields): [key: string, text: string][] {
+  return Object.entries(findImageRecord(String(image))?.files ?? {}).flatMap(([path, text]) => {
+    const key = findKey(mount, path);
+    return key === null ? [] : [[key, text]];
+  });
+}
+
+function isLongRunning(container: Fields, pod: Fields): boolean {
+  return (pod.restartPolicy ?? 'Always') === 'Always' && toList(pod.containers).includes(container);
+}
+
+/** Lists the script with which the container's command ends, if the mount has it. */
+function listMainScripts({ command, args }: Fields, mount: Fields): [key: string, text: string][] {
+  const key = findKey(mount, listWords(command, args).at(-1) ?? '');
+  return key?.endsWith('.sh') ? [[key, WAITING_SCRIPT]] : [];
 }

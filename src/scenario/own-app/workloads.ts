@@ -28,7 +28,7 @@ export interface Workload {
   readonly requests: Resources;
   /** Its requests for GPUs, huge pages and the like, in whole units. */
   readonly extended: Readonly<Record<string, number>>;
-  /** The node selector terms of each of the app's PersistentVolumes that its claims may get. */
+  /** The node selector terms of each volume that its claims may get. */
   readonly volumeTerms: readonly (readonly unknown[])[];
 }
 
@@ -138,8 +138,23 @@ function createVolumeLookup(manifests: readonly Manifest[]) {
       .filter((claim) => claim !== undefined);
     const claims = [...named, ...toList(getField(workload, 'spec', 'volumeClaimTemplates'))];
     const classes = [...new Set(claims.map(getClass))];
-    return classes.flatMap((name) => volumesByClass.get(name) ?? []).map(getTerms);
+    return classes.flatMap((name) => [
+      ...(volumesByClass.get(name) ?? []).map(getTerms),
+      ...listTopologyTerms(byId.get(`StorageClass/default/${name}`)),
+    ]);
   };
+}
+
+/** Returns the terms of a volume in each place that the class allows. */
+function listTopologyTerms(storageClass: Manifest | undefined): Workload['volumeTerms'] {
+  return toList(storageClass?.allowedTopologies)
+    .flatMap((topology) => toList(getField(topology, 'matchLabelExpressions')))
+    .map(asFields)
+    .flatMap(({ key, values }) =>
+      toList(values).map((value) => [
+        { matchExpressions: [{ key, operator: 'In', values: [value] }] },
+      ]),
+    );
 }
 
 /**

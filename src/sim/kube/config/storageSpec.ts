@@ -18,6 +18,8 @@ export interface StorageSpec {
   readonly reclaimPolicy: 'Delete' | 'Retain';
   /** The name of the default class, if it is not the driver's usual one. */
   readonly className?: string | undefined;
+  /** If false, a claim without a class waits for a volume without one. */
+  readonly isDefaultClass?: boolean | undefined;
   /** The driver also serves the classes of these provisioners, such as `ebs.csi.aws.com`. */
   readonly otherProvisioners?: readonly string[] | undefined;
   /** A claim for several nodes gets an NFS share, instead of an error. */

@@ -114,6 +114,7 @@ const DRIVER_PERMISSIONS = [
 function buildAddons({
   driver,
   className,
+  isDefaultClass = true,
   volumeBindingMode,
   reclaimPolicy,
 }: StorageSpec): Addon[] {
@@ -122,7 +123,7 @@ function buildAddons({
     resource,
     object: { apiVersion: `${group}/v1`, kind, metadata: { name: DRIVER_ACCOUNT }, ...rest },
   });
-  const annotations = { 'storageclass.kubernetes.io/is-default-class': 'true' };
+  const annotations = { 'storageclass.kubernetes.io/is-default-class': String(isDefaultClass) };
   const addons = [
     createAddon(STORAGE_GROUP, 'storageclasses', 'StorageClass', {
       metadata: {

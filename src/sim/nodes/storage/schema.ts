@@ -17,6 +17,7 @@ export const storageSchema = v.pipe(
     className: v.optional(
       v.pipe(v.string(CLASS_HELP), v.regex(/^[a-z][a-z0-9-]{0,62}$/, CLASS_HELP)),
     ),
+    isDefaultClass: v.optional(v.boolean('write true or false')),
     otherProvisioners: v.optional(
       v.array(v.string('write a name such as ebs.csi.aws.com'), 'write a list of provisioners'),
     ),

@@ -73,7 +73,7 @@ describe('an app that takes much for granted', () => {
     'nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions: [{ key: kubernetes.io/hostname, operator: In, values: [rack-7] }] }] } }';
   const app = toApp(
     ...claiming('absent-class', 'gp3'),
-    ...claiming('shared', 'null', 'ReadWriteMany', 3),
+    ...claiming('shared', 'gp3', 'ReadWriteMany', 3),
     ...claiming('other-cloud', 'standard'),
     storageClass('standard', 'kubernetes.io/aws-ebs'),
     ...claiming('folder', 'local-path'),
@@ -86,6 +86,12 @@ describe('an app that takes much for granted', () => {
     volume('rack', `local: { path: /mnt/disk }, ${onHost}`),
     ...claiming('other-driver', 'efs'),
     volume('efs', 'csi: { driver: efs.csi.aws.com, volumeHandle: fs-1 }'),
+    ...claiming('named', 'null, volumeName: plain'),
+    volume('plain', 'hostPath: { path: /tmp }').replace('storageClassName: plain, ', ''),
+    ...claiming('zonal', 'east'),
+    storageClass('east', 'kubernetes.io/aws-ebs').concat(
+      'allowedTopologies: [{ matchLabelExpressions: [{ key: topology.kubernetes.io/zone, values: [east-1] }] }]\n',
+    ),
     workload('built-here', { container: '          imagePullPolicy: Never\n' }),
     workload('important', { pod: 'priorityClassName: high' }),
     workload('sandboxed', { pod: 'runtimeClassName: gvisor' }),
@@ -98,7 +104,7 @@ describe('an app that takes much for granted', () => {
     const { history, pods, unready } = run(app);
     expect(history.refusedInputs).toEqual([]);
     expect(unready).toEqual([]);
-    expect(pods).toHaveLength(14);
+    expect(pods).toHaveLength(16);
     const shared = pods.filter(({ metadata }) => metadata.name.startsWith('shared'));
     expect(new Set(shared.map(({ spec }) => spec.nodeName)).size).toBe(3);
   });
@@ -152,6 +158,13 @@ describe('what an app lacks', () => {
     settings('size: big'),
     mounting('proxy', 'configMap: { name: routes }', 1, 'subPath: routes.conf'),
     mounting('store', 'persistentVolumeClaim: { claimName: files }'),
+    mounting('front', 'configMap: { name: site }', 1, 'subPath: site.conf')
+      .replace('example.com/front:1', 'nginx')
+      .replace('/data', '/etc/nginx/nginx.conf'),
+    mounting('cache', 'configMap: { name: scripts }').replace(
+      'ports:',
+      'command: [sh, /data/start.sh]\n          readinessProbe: { exec: { command: [sh, /data/ping.sh] } }\n          ports:',
+    ),
     workload('calm', { container: env('secretKeyRef: { name: extra, key: a, optional: true }') }),
     workload('unused', { pod: 'volumes: [{ name: a, secret: { secretName: unused } }]' }),
   );
@@ -166,6 +179,8 @@ describe('what an app lacks', () => {
       'Deployment web needs the key mode, which the ConfigMap settings lacks.',
       'Deployment proxy needs the ConfigMap routes, which no file has.',
       'Deployment store needs the PersistentVolumeClaim files, which no file has.',
+      'Deployment front needs the ConfigMap site, which no file has.',
+      'Deployment cache needs the ConfigMap scripts, which no file has.',
     ]);
     expect(problems[0]?.place).toEqual({ file: 'a.yaml', line: 16 });
   });
@@ -235,6 +250,14 @@ describe('the story', () => {
   test('names a rejected workload, and blames a selector only if it would not match either', () => {
     expect(tell(mistyped, service('web'), workload('db'))).toContain(`${rejection} requests`);
     expect(tell(mistyped, service('web', 'ClusterIP', 'bd'), workload('db'))).toContain('app=bd');
+  });
+
+  test('also names one that server-side apply has rejected', () => {
+    const objects = listManifests(getApp(toApp(mistyped)));
+    const timeline = [{ at: '10s', do: 'apply', objects, serverSide: true }];
+    const scenario = JSON.stringify({ ...createAppScenario('', objects), timeline }, null, 1);
+    const [refusal] = runTouches(scenario, [], 20).refusedInputs;
+    expect(refusal?.path.at(-1)).toBe('imagePullPolcy');
   });
 
   test('says why there is no pod', () => {

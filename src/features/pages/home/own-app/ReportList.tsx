@@ -43,7 +43,8 @@ export function ReportList({ items, onPlace, onAdd }: Props) {
         {items.length > MAX_ITEMS && <li>{texts.more(items.length - MAX_ITEMS)}</li>}
       </ul>
       {addition && onAdd && (
-        <p>
+        <p className="own-app-addition">
+          <b>{addition.advice}</b>
           <button type="button" className="btn" onClick={() => onAdd(addition.file)}>
             {addition.label}
           </button>

@@ -30,7 +30,11 @@ export interface ReportItem {
   /** Similar cases, which the text summarizes. */
   readonly cases?: readonly ReportItem[];
   /** A file that solves this problem and those of its kind before it, once the app has it. */
-  readonly addition?: { readonly label: string; readonly file: ManifestFile };
+  readonly addition?: {
+    readonly advice: string;
+    readonly label: string;
+    readonly file: ManifestFile;
+  };
 }
 
 export interface Report {
@@ -118,7 +122,8 @@ export function createReport(app: App, { refused, gaps }: RunFindings, lang: Lan
   return { problems, notes };
 }
 
-function formatList(names: readonly string[], lang: Lang): string {
+function formatList(all: readonly string[], lang: Lang): string {
+  const names = [...new Set(all)];
   const rest = names.length - MAX_NAMES;
   const more = rest > 0 ? ` ${OWN_APP_TEXTS[lang].more(rest)}` : '';
   return names.slice(0, MAX_NAMES).join(', ') + more;
@@ -128,9 +133,10 @@ function formatList(names: readonly string[], lang: Lang): string {
 function describeMissingObjects(app: App, lang: Lang): ReportItem[] {
   const texts = OWN_APP_TEXTS[lang];
   const missing = listMissingObjects(listManifests(app));
-  const remedy = {
-    fix: app.exported ? texts.missingInExportFix : texts.missingFix,
-    addition: { label: texts.addStandIns(missing.length), file: writeStandInFile(missing) },
+  const addition = {
+    advice: app.exported ? texts.missingInExportFix : texts.missingFix,
+    label: texts.addStandIns(missing.length),
+    file: writeStandInFile(missing),
   };
   return missing.map(({ kind, name, keys, user }, i) => {
     const { file, line, title } = locateInApp(app, [...OBJECTS_PATH, user.index, ...user.path]);
@@ -141,7 +147,7 @@ function describeMissingObjects(app: App, lang: Lang): ReportItem[] {
           ? texts.missingKeys(title, needed, keys.length, formatList(keys, lang))
           : texts.missingObject(title, needed),
       ...(file !== '' && { place: { file, line } }),
-      ...(i === missing.length - 1 && remedy),
+      ...(i === missing.length - 1 && { addition }),
     };
   });
 }
@@ -170,7 +176,7 @@ function describeSupplies(app: App, lang: Lang): string[] {
       .map(({ manifest }) => manifest),
     ({ kind }) => String(kind),
   );
-  const { otherProvisioners = [], fileShares } = chooseStorage(manifests);
+  const { otherProvisioners = [], fileShares, isDefaultClass } = chooseStorage(manifests);
   const { images, paths } = listNodeContents(manifests);
   const noteIfAny = (format: (names: string) => string, names: readonly string[]) =>
     names.length > 0 ? [format(formatList(names, lang))] : [];
@@ -179,6 +185,7 @@ function describeSupplies(app: App, lang: Lang): string[] {
       noteIfAny(format, supplied.get(kind)?.map(getName) ?? []),
     ),
     ...noteIfAny(texts.otherProvisioners, otherProvisioners),
+    ...(isDefaultClass === false ? [texts.noDefaultClass] : []),
     ...(fileShares ? [texts.fileShares] : []),
     ...noteIfAny(texts.nodeImages, images),
     ...noteIfAny(texts.nodePaths, paths),

@@ -105,6 +105,8 @@ const en = {
   },
   otherProvisioners: (names: string) =>
     `The simulated storage driver does the work of these provisioners: ${names}`,
+  noDefaultClass:
+    'The cluster has no default StorageClass, so that your claims get the volumes that they ask for.',
   fileShares:
     'A claim that is ReadWriteMany or ReadOnlyMany gets a file share, which all nodes reach.',
   nodeImages: (names: string) =>
@@ -217,6 +219,8 @@ const ko: typeof en = {
   },
   otherProvisioners: (names) =>
     `시뮬레이션의 스토리지 드라이버가 다음 프로비저너를 대신해요: ${names}`,
+  noDefaultClass:
+    '클레임이 지정한 볼륨을 받을 수 있도록 클러스터에 기본 스토리지클래스를 두지 않았어요.',
   fileShares: 'ReadWriteMany나 ReadOnlyMany 클레임은 모든 노드가 접근하는 파일 공유를 받아요.',
   nodeImages: (names) => `파드가 내려받지 않는 이미지를 노드마다 미리 넣었어요: ${names}`,
   nodePaths: (paths) => `hostPath 볼륨의 경로를 노드마다 만들었어요: ${paths}`,
