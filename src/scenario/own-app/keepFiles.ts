@@ -38,8 +38,14 @@ export function maskFiles(
   const mask = createKustomizeMask([...edited.values()], files);
   return draft.map((file) => ({
     name: file.name,
-    text: mask(file) ?? keepManifestText(file.text),
+    text: mask(file) ?? maskOtherText(file.text),
   }));
+}
+
+/** A kustomization may have been pasted into another file. */
+function maskOtherText(text: string): string {
+  const isPasted = /^secretGenerator:/m.test(text);
+  return keepManifestText(isPasted ? maskKustomization(text, () => true) : text);
 }
 
 /** The function returns undefined for a file that Kustomize has no use for. */
@@ -54,7 +60,7 @@ function createKustomizeMask(
   return (file) => {
     if (isKustomization(file)) return maskKustomization(file.text, maySelectSecret);
     const fileUses = uses.get(file.name) ?? earlierUses.get(file.name);
-    if (fileUses !== undefined) return maskNamedFile(file, fileUses, maySelectSecret);
+    if (fileUses !== undefined) return maskNamedFile(file.text, fileUses, maySelectSecret);
     return earlierTexts.get(file.name) === file.text ? file.text : undefined;
   };
 }

@@ -67,16 +67,13 @@ function listSecretNames(file: ManifestFile): string[] {
 
 /** Takes a file that a kustomization names. If one of its uses is secret, all get made-up values. */
 export function maskNamedFile(
-  { name, text }: ManifestFile,
+  text: string,
   uses: readonly FileUse[],
   maySelectSecret: SecretTest,
 ): string {
   const hasRole = (role: FileUse['role']) => uses.some((use) => use.role === role);
   if (hasRole('secretEnv')) return maskEnvFile(text);
-  if (hasRole('secretFile'))
-    return String(
-      makeUpValue(text, /docker|config\.json/.test(name) ? '.dockerconfigjson' : '', false),
-    );
+  if (hasRole('secretFile')) return String(makeUpValue(text, '', false));
   return uses.reduce((masked, use) => {
     if (use.role === 'patch') return maskPatch(masked, use.target, maySelectSecret);
     if (use.role === 'replacements')

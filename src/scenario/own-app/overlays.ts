@@ -25,7 +25,7 @@ export interface BuiltOverlay {
 }
 
 /** A repository of many apps has hundreds, and each would be built. */
-const MAX_COMPARED_OVERLAYS = 20;
+export const MAX_COMPARED_OVERLAYS = 20;
 const LOCAL_OVERLAY = /\b(?:dev|development|local|minikube|kind)\b[^/]*\/[^/]*$/i;
 
 /** Lists the kustomizations that can be built on their own, with the bases last. */

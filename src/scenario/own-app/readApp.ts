@@ -118,7 +118,7 @@ function parseFiles(files: readonly ManifestFile[]): ManifestDocument[] {
   return files.flatMap((file) => [...parseManifestDocuments(file)]);
 }
 
-/** A replacement can copy any field into a Secret. */
+/** A replacement can copy any field into a Secret, and a registry login must be JSON. */
 function makeUpBuiltSecret(document: ManifestDocument): ManifestDocument {
   const { manifest } = document;
   return manifest?.kind === 'Secret'

@@ -262,6 +262,18 @@ replacements:
     },
   );
 
+  test('is not stored from a kustomization that is pasted into another file', () => {
+    expect(hasMark(maskFiles(toFiles({ 'pasted.yaml': KUSTOMIZATION }), []))).toBe(false);
+  });
+
+  test('is still JSON in a registry login', async () => {
+    const text = 'secretGenerator: [{ name: pull, files: [.dockerconfigjson=tls.key] }]';
+    const [pull] = listManifests(
+      getApp(await drop({ 'v/kustomization.yaml': text, 'v/tls.key': MARK })),
+    );
+    expect(pull?.data).toEqual({ '.dockerconfigjson': btoa('{"auths":{}}') });
+  });
+
   test('can still be deleted by a patch', async () => {
     const kustomization = 'resources: [secret.yaml]\npatches: [{ path: merge.yaml }]';
     const changed = {

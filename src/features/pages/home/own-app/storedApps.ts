@@ -5,6 +5,7 @@
 
 import { takeAppOfTab } from '../../../../migrations/tabWork';
 import { maskFiles } from '../../../../scenario/own-app/keepFiles';
+import { MAX_COMPARED_OVERLAYS } from '../../../../scenario/own-app/overlays';
 import { listOverlayChoices } from '../../../../scenario/own-app/readApp';
 import type { ManifestFile } from '../../../../scenario/read/manifestDocuments';
 import { canonicalJson } from '../../../../sim/base/kernel/json';
@@ -63,6 +64,7 @@ function findSource(app: OwnApp, manifestsJson: string): OwnApp | undefined {
   const isSource = (files: OwnApp) => canonicalJson(listManifests(getApp(files))) === manifestsJson;
   if (isSource(app)) return app;
   return listOverlayChoices(getApp(app))
+    .slice(0, MAX_COMPARED_OVERLAYS)
     .map((overlay) => ({ ...app, overlay }))
     .find(isSource);
 }

@@ -82,6 +82,17 @@ describe('kubectl kustomize', () => {
     expect(printed).not.toContain('apiVersion');
   });
 
+  it('stops a patch that doubles an object again and again', () => {
+    const copies = Array.from({ length: 40 }, (_, i) => ({
+      op: 'copy',
+      from: '/metadata',
+      path: `/metadata/${i}`,
+    }));
+    const text = 'resources: [a.yaml]\npatches: [{ path: p.json, target: { name: web } }]';
+    const files = { 'app/kustomization.yaml': text, 'app/p.json': JSON.stringify(copies) };
+    expect(kustomize({ ...FILES, ...files }, 'app')).toContain('objects of at most');
+  });
+
   it('stops folders that each include the next one twice', () => {
     const files = Array.from({ length: 40 }, (_, i) => [
       `${i}/kustomization.yaml`,

@@ -23,6 +23,7 @@ import {
   getId,
   parseObjects,
   type Resource,
+  refuseIfHuge,
   rememberId,
   revise,
   withMetadata,
@@ -143,6 +144,7 @@ function applyOperations(resource: Resource, operations: Entry): void {
       refuse(operation, `${op} operation does not apply to ${target}: ${path}`, 'operation');
     }
     revise(resource, manifest, operation);
+    if (getText(operation, 'op') === 'copy') refuseIfHuge(resource, operation);
   }
 }
 

@@ -15,7 +15,7 @@ import { refuse } from './errors';
 import { matchesGvk, splitPath } from './fieldSpecs';
 import { checkShape, REPLACEMENT } from './kustomization';
 import { type FileSystem, loadFile } from './loader';
-import { getEffectiveNamespace, listIds, type Resource, revise } from './resources';
+import { getEffectiveNamespace, listIds, type Resource, refuseIfHuge, revise } from './resources';
 import { compilePattern, matchesSelectors } from './selectors';
 
 const DEFAULT_FIELD = 'metadata.name';
@@ -136,6 +136,7 @@ function writeTarget(resource: Resource, target: Entry, value: unknown): void {
     if (!isFound)
       refuse(path, `unable to find field "${path.value}" in replacement target`, 'field');
     revise(resource, manifest as Fields, path);
+    refuseIfHuge(resource, path);
   }
 }
 

@@ -49,6 +49,8 @@ const CLUSTER_KINDS: Readonly<Record<string, readonly string[]>> = {
   'storage.k8s.io/v1': ['CSIDriver', 'CSINode', 'StorageClass', 'VolumeAttachment'],
 };
 
+const MAX_OBJECT_CHARS = 3_000_000;
+
 export function createResource(manifest: Fields, cause: Entry): Resource {
   const revisions: [Revision] = [{ manifest, cause }];
   return { manifest, revisions, previousIds: [], prefixes: [], suffixes: [], needsHash: false };
@@ -58,6 +60,12 @@ export function revise(resource: Resource, manifest: Fields, cause: Entry): void
   if (manifest === resource.manifest) return;
   resource.manifest = manifest;
   resource.revisions.push({ manifest, cause });
+}
+
+/** Copies of a field into itself would double an object with each step. */
+export function refuseIfHuge({ manifest }: Resource, cause: Entry): void {
+  if (JSON.stringify(manifest).length > MAX_OBJECT_CHARS)
+    refuse(cause, `Orrery builds objects of at most ${MAX_OBJECT_CHARS} characters`, 'field');
 }
 
 export function withMetadata(manifest: Fields, fields: Fields): Fields {
