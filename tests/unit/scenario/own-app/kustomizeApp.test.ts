@@ -243,6 +243,10 @@ replacements:
     ['literals at the margin', KUSTOMIZATION.replace('    literals', 'literals')],
     ['a patch that is no string', KUSTOMIZATION.replace('patch: |', 'patch:')],
     ['a broken list of patches', KUSTOMIZATION.replace('  - path: merge', ' - path: merge')],
+    [
+      'a target by its prefixed name',
+      KUSTOMIZATION.replace('json, target: { name: ', 'json, target: { name: a-'),
+    ],
     ['a repeated field', `${KUSTOMIZATION}secretGenerator: []`],
     ['an alias', `namespace: &a x\nsecretGenerator: [{ name: *a, literals: [a=${MARK}] }]`],
     ['JSON', JSON.stringify({ secretGenerator: [{ name: 'a', literals: [`a=${MARK}`] }] })],
