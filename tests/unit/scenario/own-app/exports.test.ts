@@ -121,6 +121,12 @@ describe('the export of a simulated cluster', () => {
     expect(listPodStates(runAndExport(listManifests(parts)))).toEqual(listPodStates(exported));
   });
 
+  test('takes the template of the newest pod, in the middle of a rollout', () => {
+    const pod = ofKinds('Pod').find((it) => getObjectId(it).includes('/web-'));
+    const newer = JSON.stringify(pod).replaceAll('web:1', 'web:2').replaceAll('"2026-', '"2027-');
+    expect(JSON.stringify(find([JSON.parse(newer), pod], 'Deployment'))).toContain('web:2');
+  });
+
   test('does not count an evicted pod as a replica', () => {
     const pods = ofKinds('Pod').filter((pod) => getObjectId(pod).includes('/web-'));
     const evicted = { ...pods[0], status: { phase: 'Failed' } };

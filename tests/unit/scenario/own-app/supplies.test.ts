@@ -252,6 +252,11 @@ describe('the story', () => {
     expect(tell(mistyped, service('web', 'ClusterIP', 'bd'), workload('db'))).toContain('app=bd');
   });
 
+  test('does not blame a rejected workload of another namespace', () => {
+    const elsewhere = mistyped.replace('name: web', 'name: web\n  namespace: other');
+    expect(tell(elsewhere, service('web'), workload('db'))).toContain('app=web');
+  });
+
   test('also names one that server-side apply has rejected', () => {
     const objects = listManifests(getApp(toApp(mistyped)));
     const timeline = [{ at: '10s', do: 'apply', objects, serverSide: true }];
