@@ -2,7 +2,7 @@
 
 import nodeModule from 'node:module';
 
-// Node 26 deprecates `register`, and Node 20 lacks its successor.
-if (Number.parseInt(process.versions.node, 10) >= 26)
+// `register` asks another thread about every import. Node 20 lacks its successor.
+if (Number.parseInt(process.versions.node, 10) >= 24)
   nodeModule.registerHooks(await import('./typeScriptLoader.mjs'));
 else nodeModule.register('./typeScriptLoader.mjs', import.meta.url);
