@@ -5,7 +5,7 @@ import type { Caption, Narrator } from '../../src/explain/captions/types';
 import type { History } from '../../src/player/history';
 import type { UserAction } from '../../src/scenario/format/types';
 import { parseScenario } from '../../src/scenario/read/yaml';
-import { createHistory } from './components';
+import { continueRun } from './continueRun';
 import { parseScenarioOnce } from './parsedScenarios';
 import { readScenarioFile } from './testApp';
 
@@ -31,9 +31,7 @@ export function runTouches(
     return { at: Math.round(second * 1e6), action: entry.action, isTouch: true };
   });
   const until = seconds * 1e6;
-  const history = createHistory({ scenario, seed: seed ?? scenario.seed, actions, until });
-  history.complete();
-  return history;
+  return continueRun({ scenario, seed: seed ?? scenario.seed, actions, until });
 }
 
 export function listCaptions(narrator: Narrator<unknown>, history: History): Caption[] {

@@ -1,0 +1,25 @@
+/** Lets tests share the beginning of their runs, as the branches of a page do. */
+
+import { BranchCache } from '../../src/player/branchCache';
+import type { History } from '../../src/player/history';
+import type { RunInput } from '../../src/scenario/format/types';
+import { getComponentModules } from './components';
+
+const MAX_SCENARIOS = 3;
+
+/** The latest first. */
+let caches: readonly BranchCache[] = [];
+
+/** Returns a complete run that is the caller's own. Only what no recent run shares is simulated. */
+export function continueRun(input: RunInput): History {
+  const { scenario, seed, actions, until } = input;
+  const runs =
+    caches.find((cache) => cache.matchesScenario(input)) ??
+    new BranchCache(scenario, seed, getComponentModules(scenario.cluster));
+  caches = [runs, ...caches.filter((cache) => cache !== runs)].slice(0, MAX_SCENARIOS);
+  runs.extendedUntil = until;
+  runs.getComplete(actions);
+  const history = runs.fork(actions);
+  history.complete();
+  return history;
+}
