@@ -44,6 +44,9 @@ test('the archive has each earlier edition of the index, and no other', () => {
 /** One lesson for each kind of cluster: etcd alone, replicated stores, and Kubernetes. */
 const DRAWN_IN_CI = ['first-election', 'cap-side-by-side', 'taints'];
 
+/** CI plays the last edition of each figure. */
+const PLAYED_IN_CI = new Map(EARLIER_EDITIONS.map(({ name, scenario }) => [scenario.figure, name]));
+
 describe.each(EARLIER_EDITIONS)('$name', ({ name, lesson, edition, text, scenario }) => {
   test('has changed only in its words', () => {
     const { release: _release, ...described } = describeEdition(lesson, text);
@@ -51,7 +54,8 @@ describe.each(EARLIER_EDITIONS)('$name', ({ name, lesson, edition, text, scenari
     expect(text === toStoredText(text), HINT).toBe(true);
   });
 
-  test('meets its expectations, and has its recorded facts', async () => {
+  const playOptions = nightlyUnless(PLAYED_IN_CI.get(scenario.figure) === name);
+  test('meets its expectations, and has its recorded facts', playOptions, async () => {
     const { history, branchOf } = getCachedRun(scenario, scenario.seed);
     expect(history.failure).toBeNull();
     for (const expectation of scenario.expect) {

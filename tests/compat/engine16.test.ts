@@ -1,13 +1,18 @@
 /** Links of engine 16: each shipped guide solved, and work in two starting clusters. */
 
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
+import { testCases } from '../support/testCases';
 import { runScript } from './commandLine';
 import { readRecorded } from './recorded';
 
 /** The link carries its own copy of the guide, whose first two checks expect OpenSSL 3.0's `CN = jane`. */
 const NEW_USER_GOALS = ['unmet', 'unmet', 'met', 'met', 'met'];
 
-test.each(readRecorded<{ name: string; link: string }[]>('engine-16-links.json'))(
+const links = readRecorded<{ name: string; link: string }[]>('engine-16-links.json');
+/** CI has one guide on empty machines, one in a running cluster, and both starting clusters. */
+const AT_NIGHT = ['kubeadm-cluster', 'second-scheduler'];
+
+testCases(links, ({ name }) => !AT_NIGHT.includes(name))(
   'a link keeps its commands, pods and met goals: $name',
   async ({ name, link, ...recorded }) => {
     const { outcome, checklist } = JSON.parse((await runScript('sim', [link, '--json'])).stdout);

@@ -177,8 +177,14 @@ test('the current revisions are stored with their expectations', () => {
 
 const LONG_LESSONS = ['autoscaler', 'high-availability', 'rollout', 'upgrades'];
 const earlierRevisions = checkedRevisions.filter((it) => !it.isCurrent);
+/** CI plays the last revision of each figure. */
+const PLAYED_IN_CI = new Map(
+  earlierRevisions
+    .filter(({ id }) => !LONG_LESSONS.includes(id))
+    .map((earlier) => [earlier.current.figure, earlier]),
+);
 
-testCases(earlierRevisions, ({ id }) => !LONG_LESSONS.includes(id))(
+testCases(earlierRevisions, (earlier) => PLAYED_IN_CI.get(earlier.current.figure) === earlier)(
   'revision $revision of $id meets its expectations',
   async ({ id, revision }) => {
     const { exit, stdout } = await runScript('sim', [`#/s/${id}?r=${revision}`, '--json']);

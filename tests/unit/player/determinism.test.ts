@@ -9,6 +9,7 @@ import { canonicalJson } from '../../../src/sim/base/kernel/json';
 import { runUntil } from '../../../src/sim/base/kernel/run';
 import { InProcessPlayer } from '../../../src/worker/inProcessPlayer';
 import { compileRun, createHistory } from '../../support/components';
+import { testCases } from '../../support/testCases';
 
 const crash: Action = { do: 'crash', target: 'e4', signal: 'KILL' };
 
@@ -47,8 +48,9 @@ describe.each(SCENARIOS)('%s', (id) => {
     },
   );
 
-  test('has every fact of its lesson, for fifty seeds', async () => {
-    for (let seed = 1; seed <= 50; seed += 1) {
+  const testSeedCounts = testCases([5, 50], (count) => count === 5);
+  testSeedCounts('has every fact of its lesson, for %i seeds', async (count) => {
+    for (let seed = 1; seed <= count; seed += 1) {
       const player = new InProcessPlayer();
       await player.load({ scenario, seed, actions: [] });
       const { steps } = await player.query('lesson', {});

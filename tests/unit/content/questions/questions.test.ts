@@ -1,4 +1,5 @@
 import { writeFileSync } from 'node:fs';
+import { groups } from 'd3-array';
 import { expect, test } from 'vitest';
 import { COMPARISONS } from '../../../../src/content/comparisons';
 import answers from '../../../../src/content/questions/answers.json' with { type: 'json' };
@@ -6,6 +7,7 @@ import { QUESTIONS } from '../../../../src/content/questions/questionBank';
 import { VARIANTS } from '../../../../src/content/questions/topics';
 import { listSelfTestChanges } from '../../../../tools/codegen/answerChanges';
 import { mayRecord, reportChanges } from '../../../support/acceptChanges';
+import { NIGHTLY } from '../../../support/nightly';
 import { simulateAnswer } from '../../../support/questionRuns';
 
 function renewRecord(simulated: Record<string, string[]>): void {
@@ -15,12 +17,20 @@ function renewRecord(simulated: Record<string, string[]>): void {
   reportChanges(changes);
 }
 
-test('the recorded facts of the questions are what their runs give', async () => {
+test.each(groups(VARIANTS, ({ topic }) => topic.id))(
+  'the last variant of %s has the answer that its run gives',
+  async (_id, variants) => {
+    const variant = variants.at(-1);
+    expect(await simulateAnswer(variant), variant.id).toEqual(answers[variant.id]);
+  },
+);
+
+test('the recorded facts of the questions are what their runs give', NIGHTLY, async () => {
   const simulated: Record<string, string[]> = {};
   for (const variant of VARIANTS) simulated[variant.id] = await simulateAnswer(variant);
   if (process.env.UPDATE) renewRecord(simulated);
   else expect(simulated).toEqual(answers);
-}, 600_000);
+});
 
 test('every question has its own id and a worded answer, and its topic has another answer', () => {
   expect(Object.keys(answers)).toEqual(VARIANTS.map(({ id }) => id));

@@ -165,7 +165,8 @@ describe.each(SHIPPED_LEVELS)('$id', ({ id, text }) => {
     }
   });
 
-  test.each(['en', 'ko'] as const)(
+  // In CI, the levels of one role take the languages in turn.
+  testCases(['en', 'ko'] as const, (_, i) => isChosenContent(id) || i !== lab.order % 2)(
     'every option is on its board, and all is legible in %s',
     async (lang) => {
       const level = await openLevel(id);

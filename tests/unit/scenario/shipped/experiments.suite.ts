@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { formatSetting, listSettings } from '../../../../src/scenario/experiments/settings';
 import type { Experiment } from '../../../../src/scenario/format/types';
-import { NIGHTLY } from '../../../support/nightly';
+import { isChosenContent, NIGHTLY } from '../../../support/nightly';
 import { drawExperiment, EXPERIMENT_SCREENS } from './drawExperiment';
 import { findPlayProblems, findPuzzleProblems, formatVerdict, isWin } from './experimentRules';
 import {
@@ -15,13 +15,30 @@ import {
   playSettings,
 } from './shippedExperiments';
 
-async function findDrawingProblems(experiment: Experiment, play: Played, moment: 'setup' | 'end') {
+type Layout = readonly [screen: string, lang: 'en' | 'ko'];
+
+const LAYOUTS = Object.keys(EXPERIMENT_SCREENS).flatMap((screen): Layout[] => [
+  [screen, 'en'],
+  [screen, 'ko'],
+]);
+/** Each screen and each language. */
+const LAYOUTS_IN_CI: readonly Layout[] = [
+  ['phone', 'en'],
+  ['laptop', 'ko'],
+  ['projector', 'en'],
+];
+
+async function findDrawingProblems(
+  experiment: Experiment,
+  play: Played,
+  moment: 'setup' | 'end',
+  layouts: readonly Layout[],
+) {
   const problems: string[] = [];
-  for (const screen of Object.keys(EXPERIMENT_SCREENS))
-    for (const lang of ['en', 'ko'] as const) {
-      const drawn = await drawExperiment(experiment, play, moment, screen, lang);
-      problems.push(...drawn.problems.map((it) => `${moment}, ${screen}, ${lang}: ${it}`));
-    }
+  for (const [screen, lang] of layouts) {
+    const drawn = await drawExperiment(experiment, play, moment, screen, lang);
+    problems.push(...drawn.problems.map((it) => `${moment}, ${screen}, ${lang}: ${it}`));
+  }
   return problems;
 }
 
@@ -29,15 +46,19 @@ for (const shipped of EXPERIMENTS) {
   const { scenario, experiment } = shipped;
 
   /** Of the plays, the first `setupCount` are also drawn as they are before the run. */
-  async function expectSoundPlays(plays: readonly Played[], setupCount: number): Promise<void> {
+  async function expectSoundPlays(
+    plays: readonly Played[],
+    setupCount: number,
+    layouts: readonly Layout[],
+  ): Promise<void> {
     const recorded = (await getVerdicts(shipped)).map((it) => formatVerdict(experiment, it));
     const problems: string[] = [];
     for (const [i, play] of plays.entries()) {
       expect(recorded).toContain(formatVerdict(experiment, play));
       const own = [
         ...findPlayProblems(experiment, play),
-        ...(i < setupCount ? await findDrawingProblems(experiment, play, 'setup') : []),
-        ...(await findDrawingProblems(experiment, play, 'end')),
+        ...(i < setupCount ? await findDrawingProblems(experiment, play, 'setup', layouts) : []),
+        ...(await findDrawingProblems(experiment, play, 'end', layouts)),
       ];
       problems.push(...own.map((it) => `${formatSetting(experiment, play.setting)}: ${it}`));
     }
@@ -49,22 +70,27 @@ for (const shipped of EXPERIMENTS) {
   });
 
   test(`${scenario.id} tells and draws each outcome of its experiment`, async () => {
-    await expectSoundPlays(await getSamplePlays(shipped), 1);
+    const layouts = isChosenContent(scenario.id) ? LAYOUTS : LAYOUTS_IN_CI;
+    await expectSoundPlays(await getSamplePlays(shipped), 1, layouts);
   });
 
   test(`${scenario.id} draws its new case, and answers it with a sentence of its own`, async () => {
     const play = await playNewCase(shipped);
     expect([
       ...findPlayProblems(experiment, play),
-      ...(await findDrawingProblems(experiment, play, 'setup')),
-      ...(await findDrawingProblems(experiment, play, 'end')),
+      ...(await findDrawingProblems(experiment, play, 'setup', LAYOUTS)),
+      ...(await findDrawingProblems(experiment, play, 'end', LAYOUTS)),
     ]).toEqual([]);
     const wasSeen = (await getVerdicts(shipped)).some(({ outcome }) => outcome === play.outcome);
     if (wasSeen) expect(experiment.outcomes[play.outcome].newCaseText).toBeDefined();
   });
 
   test(`${scenario.id} tells and draws every setting of its experiment`, NIGHTLY, async () => {
-    await expectSoundPlays(await playSettings(shipped, listSettings(experiment)), Infinity);
+    await expectSoundPlays(
+      await playSettings(shipped, listSettings(experiment)),
+      Infinity,
+      LAYOUTS,
+    );
   });
 }
 
