@@ -96,3 +96,23 @@ test('the keys and Back move through the table, and Share keeps the cell and its
   await page.keyboard.press('Escape');
   await expect(getCell(page, 'etcd/write')).toBeFocused();
 });
+
+test('a zone’s cell plays until its users are served again, and the table stays with the nodes', async ({
+  page,
+}) => {
+  await speedUpMotion(page);
+  await open(page, '#/failures?lang=en');
+  await press(page, 'Nodes');
+  await getCell(page, 'zone_b/users').click();
+  const sentence = page.locator('.stage-sentence');
+  await expect(sentence).toContainText('Every node in zone b has lost power.');
+
+  await press(page, 'Yes');
+  await expect(sentence).toContainText(/all users were served again after \d\d s/);
+  await press(page, 'Back to the table');
+  await expect(page).toHaveURL(/failures=1\/nodes(&|$)/);
+  await expect(getCell(page, 'zone_b/users')).toHaveAttribute('data-state', 'late');
+  expect(await page.evaluate(() => localStorage.getItem('orrery.selfTests') ?? '')).not.toContain(
+    'zone_b',
+  );
+});

@@ -123,6 +123,29 @@ describe('an app of three tiers', () => {
   );
 });
 
+test('a workload whose scaling is rejected gives no answer', async () => {
+  const rule = { apiGroups: ['apps'], apiVersions: ['v1'], operations: ['UPDATE'] };
+  const metadata = { name: 'keep-replicas' };
+  const apiVersion = 'admissionregistration.k8s.io/v1';
+  const matchConstraints = { resourceRules: [{ ...rule, resources: ['deployments/scale'] }] };
+  const objects = [
+    {
+      ...{ apiVersion, kind: 'ValidatingAdmissionPolicy', metadata },
+      spec: { matchConstraints, validations: [{ expression: 'false' }] },
+    },
+    {
+      ...{ apiVersion, kind: 'ValidatingAdmissionPolicyBinding', metadata },
+      spec: { policyName: metadata.name, validationActions: ['Deny'] },
+    },
+  ];
+  const { table } = await createTable(
+    runTouches('try-cluster', [[23, { do: 'apply', objects }]], 30),
+    1,
+  );
+
+  expect(await readRow(table, 'users', ['deployment_shop'])).toBe('running');
+});
+
 describe('the shop', () => {
   let table: FailureTable;
 
