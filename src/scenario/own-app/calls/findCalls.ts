@@ -1,9 +1,11 @@
 /** Finds the Services that an app's workloads name, and are therefore assumed to call. */
 
+import { groupByKey } from '../../../sim/base/kernel/lists';
 import { memoizeByIdentity } from '../../../sim/base/kernel/memoize';
 import type { Manifest } from '../../../sim/kube/api/types';
 import { type AppGraph, type AppService, type AppWorkload, getAppGraph } from './appGraph';
 import type { HostMention } from './hostMentions';
+import { type IngressRoute, listIngressRoutes } from './ingressRoutes';
 import { listPodHosts } from './podSettings';
 
 export interface AppCall {
@@ -17,14 +19,37 @@ export interface AppCall {
 }
 
 /** Programs send traces and metrics in the background, and serve without them. */
-const TELEMETRY_KEY = /otel|otlp|jaeger|zipkin|tracing|statsd|collector|sentry/i;
+const TELEMETRY_KEY = /otel|otlp|jaeger|zipkin|tracing|statsd|collector|sentry|prometheus|grafana/i;
 
 export const findCalls = memoizeByIdentity((manifests: readonly Manifest[]): AppCall[] => {
   const graph = getAppGraph(manifests);
   // A database often shares a ConfigMap with its clients, and calls none of the hosts in it.
   const callers = [...graph.workloads.values()].filter(({ isDataStore }) => !isDataStore);
-  return callers.flatMap((workload) => findWorkloadCalls(graph, workload));
+  const named = callers.flatMap((workload) => findWorkloadCalls(graph, workload));
+  const all = [...findPageCalls(graph, listIngressRoutes(manifests)), ...named];
+  return [...new Map(all.map((call) => [`${call.from} ${call.to}`, call])).values()];
 });
+
+/**
+ * Where an Ingress sends `/` to a front end and `/api` to a back end, the browser calls the back end.
+ * Its users are not served without it, so that counts as the front end's call.
+ */
+function findPageCalls({ services }: AppGraph, routes: readonly IngressRoute[]): AppCall[] {
+  return [...groupByKey(routes, ({ host }) => host).values()].flatMap((sameHost) => {
+    const root = services.get(sameHost.find(({ isRoot }) => isRoot)?.service ?? '');
+    const others = sameHost.flatMap((it) => (it.isRoot ? [] : (services.get(it.service) ?? [])));
+    return (root?.backends ?? []).flatMap((workload) =>
+      others
+        .filter((service) => canCall(workload, service))
+        .map(({ key, ports: [port = 80] }) => ({
+          from: workload.key,
+          to: key,
+          port,
+          isOptional: TELEMETRY_KEY.test(key),
+        })),
+    );
+  });
+}
 
 function findWorkloadCalls(graph: AppGraph, workload: AppWorkload): AppCall[] {
   const { key: from, namespace, name, podSpec } = workload;

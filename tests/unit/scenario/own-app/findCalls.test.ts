@@ -139,3 +139,30 @@ test.each([
 ])('an app whose only Service is %s has no users', (_, container, spec) => {
   expect(getDefaultSettings([deployment('db', container), service('db', spec)]).service).toBe('');
 });
+
+describe('users call', () => {
+  const app = (...names) => names.flatMap((name) => [deployment(name), service(name)]);
+
+  test('the front end among equal Services', () => {
+    expect(getDefaultSettings(app('backend', 'shop-frontend')).service).toBe(
+      'default/shop-frontend',
+    );
+  });
+
+  test('an Ingress’s first page, which needs the other paths of its host', () => {
+    const rule = (host, path, name) => ({
+      host,
+      http: { paths: [{ path, backend: { service: { name } } }] },
+    });
+    const rules = [
+      rule('a', '/api', 'api'),
+      rule('a', '/?(.*)', 'pages'),
+      rule('b', '/x', 'other'),
+    ];
+    const manifests = [...app('api', 'pages', 'other'), object('Ingress', { spec: { rules } })];
+    expect(getDefaultSettings(manifests)).toMatchObject({
+      service: 'default/pages',
+      calls: [{ from: 'default/pages', to: 'default/api', port: 80 }],
+    });
+  });
+});

@@ -97,8 +97,8 @@ describe('users call', () => {
   const app = (container: string, ...others: string[]) => [
     workload('api', { container: '          args: [--name=api]\n' }),
     service('api'),
-    workload('ui', { container }),
-    service('ui'),
+    workload('page', { container }),
+    service('page'),
     ...others,
   ];
   const ARGS = '          args: ["--url=http://api:80/echo"]\n';
@@ -112,16 +112,16 @@ spec: { rules: [{ http: { paths: [{ backend: { service: { name: ${name} } } }] }
 
   test.each([
     ['the first of equal Services', app(''), 'api'],
-    ['no Service in another workload’s arguments', app(ARGS), 'ui'],
-    ['none in its env', app('          env: [{ name: HOST, value: api }]\n'), 'ui'],
+    ['no Service in another workload’s arguments', app(ARGS), 'page'],
+    ['none in its env', app('          env: [{ name: HOST, value: api }]\n'), 'page'],
     [
       'none in its ConfigMap',
       app('          envFrom: [{ configMapRef: { name: s } }]\n', settings),
-      'ui',
+      'page',
     ],
     ['one whose name is only part of a word', app('          args: [api-key]\n', settings), 'api'],
     ['one that an Ingress names', app(ARGS, ingress('api')), 'api'],
-    ['the most public type', app('', ingress('ui'), service('out', 'NodePort', 'api')), 'out'],
+    ['the most public type', app('', ingress('page'), service('out', 'NodePort', 'api')), 'out'],
   ])('%s', (_, documents, name) => {
     expect(getDefaultSettings(listManifests(documents)).service).toBe(`default/${name}`);
   });
