@@ -6,6 +6,7 @@ import { readDocument } from '../read/readDocument';
 import { type AppSettings as ClusterSettings, createAppCluster } from './appCluster';
 import { readCallsField, writeCallsField } from './calls/callsField';
 import { type AppCall, findCalls } from './calls/findCalls';
+import { isTooLargeToApply } from './largeObjects';
 import { OWN_APP } from './ownAppName';
 import { listServices } from './services';
 import { sizeCluster } from './sizeCluster';
@@ -67,7 +68,15 @@ export function createAppScenario(
       ...createAppCluster(manifests, { service, nodes, zones }),
       ...(calls.length + findCalls(manifests).length > 0 && { calls: writeCallsField(calls) }),
     },
-    timeline: [{ at: `${APPLY_SECONDS}s`, do: 'apply', objects: manifests }, ...timeline],
+    timeline: [
+      {
+        at: `${APPLY_SECONDS}s`,
+        do: 'apply',
+        objects: manifests,
+        ...(manifests.some(isTooLargeToApply) && { serverSide: true }),
+      },
+      ...timeline,
+    ],
   };
 }
 

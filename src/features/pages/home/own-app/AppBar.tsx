@@ -9,6 +9,7 @@ import { lazyComponent } from '../../../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../../../hooks/useOrrery';
 import type { AppSettings } from '../../../../scenario/own-app/appCluster';
 import { getDefaultSettings, readAppScenario } from '../../../../scenario/own-app/appScenario';
+import { withAppliedObjects } from '../../../../scenario/own-app/chooseObjects';
 import { OWN_APP } from '../../../../scenario/own-app/ownAppName';
 import { listServices } from '../../../../scenario/own-app/services';
 import { MAX_APP_NODES, MAX_APP_ZONES } from '../../../../scenario/own-app/sizeCluster';
@@ -19,7 +20,7 @@ import type { State } from '../../../../store/store';
 import { collectDocumentWarnings } from '../../../session/notices/collectWarnings';
 import type { DialogRequest } from './AppDialog';
 import { ArrivalDialog } from './ArrivalDialog';
-import { type AppFiles, addFiles, getApp } from './appFiles';
+import { type AppFiles, addFiles, getApp, NO_FILES } from './appFiles';
 import { withKustomizeReport } from './kustomizeReport';
 import { OverlayField } from './OverlayField';
 import { createReport } from './report';
@@ -52,7 +53,8 @@ export function AppBar({ route, arrived, onArrivalHandled }: Props) {
     const read = readDocument(document);
     return 'scenario' in read ? collectDocumentWarnings(read.scenario, lang) : [];
   }, [document, lang]);
-  const findings = createReport(getApp(app), { refused: refused ?? [], gaps }, lang);
+  const applied = withAppliedObjects(getApp(app), manifests);
+  const findings = createReport(applied, { refused: refused ?? [], gaps }, lang);
   const report = withKustomizeReport(findings, getApp(app), lang);
 
   /** Runs the edited files. Keeps the settings that the user has changed, and recomputes the rest. */
@@ -112,6 +114,7 @@ export function AppBar({ route, arrived, onArrivalHandled }: Props) {
           report={report}
           settings={fields}
           onRun={runEdited}
+          onAdd={(file) => addArrived({ ...NO_FILES, files: [file] })}
           onClose={() => setDialog(null)}
         />
       )}

@@ -30,10 +30,20 @@ interface Props {
   readonly settings?: ReactNode;
   /** `app` has the draft that `edited` replaces. */
   readonly onRun: (app: OwnApp, edited: AppFiles) => void;
+  /** Adds a file to the app, and runs it. */
+  readonly onAdd?: (file: ManifestFile) => void;
   readonly onClose: () => void;
 }
 
-export default function AppDialog({ request, app, report, settings, onRun, onClose }: Props) {
+export default function AppDialog({
+  request,
+  app,
+  report,
+  settings,
+  onRun,
+  onAdd,
+  onClose,
+}: Props) {
   const texts = useOwnAppTexts();
   const [shown, setShown] = useState(() => withStoredDraft(app));
   /** React defers updates from the editor's shadow root, so `shown` may be a keystroke behind. */
@@ -80,7 +90,7 @@ export default function AppDialog({ request, app, report, settings, onRun, onClo
           {report.problems.length > 0 && (
             <section data-report="problems">
               <p>{settings ? texts.othersRun : texts.nothingRuns}</p>
-              <ReportList items={report.problems} onPlace={showPlace} />
+              <ReportList items={report.problems} onPlace={showPlace} onAdd={onAdd} />
             </section>
           )}
           {report.notes.length > 0 && (

@@ -4,6 +4,7 @@ import { APP_LIMITS } from '../../../../scenario/own-app/appLimits';
 import { keepFiles } from '../../../../scenario/own-app/keepFiles';
 import { isKustomization } from '../../../../scenario/own-app/kustomizationSections';
 import { type App, type KustomizeChoice, readApp } from '../../../../scenario/own-app/readApp';
+import { shrinkExports } from '../../../../scenario/own-app/shrinkExports';
 import {
   PASTED_FILE,
   type ToolSource,
@@ -55,7 +56,7 @@ export async function readAppFiles(
   );
   const [root = ''] = roots.size === 1 && !roots.has(PASTED_FILE) ? roots : [];
   const title = root.replace(/\.(?:ya?ml|json)$/, '').slice(0, 60);
-  const kept = keepManifests({ title, files, unread });
+  const kept = keepManifests({ title, files: shrinkExports(files), unread });
   const size = kept.files.reduce((total, { text }) => total + text.length, 0);
   return size > APP_LIMITS.characters ? null : kept;
 }

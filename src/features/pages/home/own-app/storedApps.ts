@@ -55,13 +55,23 @@ export function findApp(
   manifests: readonly Manifest[],
 ): OwnApp {
   const app = documentId === undefined ? undefined : readStoredApp(getAppId(documentId));
-  const source = app && findSource(app, canonicalJson(manifests));
-  return source ?? identifyApp(writeAppFiles(title, manifests));
+  const source = app && findSource(app, describeObjects(manifests));
+  if (source) return source;
+  const written = writeAppFiles(title, manifests);
+  // An earlier release has chosen other objects from the same files.
+  const earlier = app && findSource(app, describeObjects(listManifests(getApp(written))));
+  return earlier ?? identifyApp(written);
+}
+
+/** Leaves out namespaces, which an earlier release has also added for an export's system pods. */
+function describeObjects(manifests: readonly Manifest[]): string {
+  return canonicalJson(manifests.filter(({ kind }) => kind !== 'Namespace'));
 }
 
 /** An earlier run, to which the Back button leads, may be of another overlay. */
 function findSource(app: OwnApp, manifestsJson: string): OwnApp | undefined {
-  const isSource = (files: OwnApp) => canonicalJson(listManifests(getApp(files))) === manifestsJson;
+  const isSource = (files: OwnApp) =>
+    describeObjects(listManifests(getApp(files))) === manifestsJson;
   if (isSource(app)) return app;
   return listOverlayChoices(getApp(app))
     .slice(0, MAX_COMPARED_OVERLAYS)
