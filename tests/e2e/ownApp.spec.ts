@@ -3,7 +3,14 @@
 import type { Page } from '@playwright/test';
 import { startBroker } from '../compat/classroom';
 import { findMark } from '../support/findMark';
-import { FILES_WITH_SECRETS, file, MARK, POLL, workload } from '../unit/scenario/own-app/testApps';
+import {
+  FILES_WITH_SECRETS,
+  file,
+  MARK,
+  POLL,
+  service,
+  workload,
+} from '../unit/scenario/own-app/testApps';
 import { dropFiles } from './support/dropFiles';
 import {
   enableSaveData,
@@ -193,4 +200,32 @@ test('a sample or a pasted manifest replaces nothing, and a deleted app comes ba
   await mine.getByRole('button', { name: /^Undo/ }).click();
   await mine.getByRole('button').first().click();
   await expect(page.locator('#stage')).toContainText('extra');
+});
+
+test('a call that a Secret names fails the users, until it is made optional', async ({ page }) => {
+  const secret = `apiVersion: v1\nkind: Secret\nmetadata: { name: login }\nstringData: { URL: "pg://me:${MARK}@db" }\n`;
+  const web = workload('web', {
+    container: '          envFrom: [{ secretRef: { name: login } }]\n',
+  });
+  await runFiles(page, [
+    file('tiers.yaml', web, service('web'), workload('db'), service('db'), secret),
+  ]);
+  const stage = page.locator('#stage');
+  await stage.locator('[data-handle^="choose/"][data-handle$="/db"]').click();
+  await stage.locator('[data-handle="decrease/db"]').click();
+  await expect(stage).toContainText('web cannot reach db, which has no ready pod', {
+    timeout: 30_000,
+  });
+  await expect(stage.getByLabel('web calls db, which fails')).toBeVisible();
+
+  await page.getByRole('button', { name: 'Calls (1)' }).click();
+  const dialog = page.getByRole('dialog');
+  await expectAccessible(page);
+  await dialog.getByRole('radio', { name: 'Optional' }).check();
+  await expect(stage).toContainText('all served');
+  await dialog.getByRole('button', { name: 'Add call' }).click();
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('button', { name: 'Calls (2)' })).toBeVisible();
+  await expect(stage.getByLabel('web calls db (optional), which fails')).toBeVisible();
+  expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain(MARK);
 });

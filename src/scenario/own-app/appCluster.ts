@@ -8,7 +8,7 @@ import { listServices } from './services';
 import { DEFAULT_MAX_PODS, GIBIBYTE, MAX_APP_NODES, sizeCluster } from './sizeCluster';
 import { listWorkloads } from './workloads';
 
-export interface AppSettings {
+export interface ClusterSettings {
   /** The Service that users call, as `namespace/name`, or '' if there is none. */
   readonly service: string;
   readonly nodes: number;
@@ -19,7 +19,7 @@ const ADDABLE_NODES = 2;
 
 export function createAppCluster(
   manifests: readonly Manifest[],
-  { service, nodes, zones }: AppSettings,
+  { service, nodes, zones }: ClusterSettings,
 ): object {
   const { machine, maxPods, extended, pools, zoneNames, hosts } = sizeCluster(
     listWorkloads(manifests),

@@ -1,21 +1,23 @@
 /** Writes the scenario that runs an app's manifests, and reads them and their settings back. */
 
 import { asFields } from '../../sim/base/kernel/json';
+import { sumBy } from '../../sim/base/kernel/lists';
 import type { Manifest } from '../../sim/kube/api/types';
 import { readDocument } from '../read/readDocument';
-import { type AppSettings as ClusterSettings, createAppCluster } from './appCluster';
+import { type ClusterSettings, createAppCluster } from './appCluster';
 import { readCallsField, writeCallsField } from './calls/callsField';
 import { type AppCall, findCalls } from './calls/findCalls';
 import { isTooLargeToApply } from './largeObjects';
 import { OWN_APP } from './ownAppName';
 import { listServices } from './services';
 import { sizeCluster } from './sizeCluster';
-import { getField, listWorkloads } from './workloads';
+import { getField, listWorkloads, toList } from './workloads';
 
 /** The manifests are applied at this time, when all nodes have joined, so that the pods spread. */
 const APPLY_SECONDS = 10;
-/** If some pods are still not ready at this time, the app is shown anyway. */
+/** If some pods are still not ready at this time, the app is shown anyway, unless a probe starts late. */
 const DEADLINE_SECONDS = 70;
+const MAX_START_SECONDS = 330;
 /** Where the manifests are in the document. */
 export const OBJECTS_PATH = ['timeline', 0, 'objects'] as const;
 
@@ -56,7 +58,7 @@ export function createAppScenario(
   const defaults = getDefaultSettings(manifests, chosen.calls);
   const { nodes, zones, calls = [] } = { ...defaults, ...chosen };
   const service = listServices(manifests).find((key) => key === chosen.service) ?? defaults.service;
-  const { timeline, ...opening } = createOpening(service);
+  const { timeline, ...opening } = createOpening(service, manifests);
   return {
     apiVersion: 'orrery/v1',
     kind: 'Scenario',
@@ -86,9 +88,11 @@ export function createAppScenario(
  */
 function createOpening(
   service: string,
+  manifests: readonly Manifest[],
 ): { readonly timeline: readonly object[] } & Record<string, unknown> {
   const [namespace, name] = service.split('/');
-  const orAt = `${DEADLINE_SECONDS}s`;
+  const deadline = Math.max(DEADLINE_SECONDS, APPLY_SECONDS + findLongestStart(manifests));
+  const orAt = `${deadline}s`;
   const path = 'kubectl.last.isRunning';
   const moments = {
     applying: { when: { path, exists: true, orAt } },
@@ -97,11 +101,25 @@ function createOpening(
   const when = { path: 'workloads.missing', equals: 0, after: 'applied', orAt };
   // A load balancer needs a moment to find the nodes that serve.
   const ready = { when, plus: '4s' };
-  const span = { until: `${DEADLINE_SECONDS + 10}s`, poster: { moment: 'ready', plus: '3s' } };
+  const span = { until: `${deadline + 10}s`, poster: { moment: 'ready', plus: '3s' } };
   if (service === '')
     return { tries: POD_TRIES, ...span, moments: { ...moments, ready }, timeline: [] };
   const traffic = { name: 'ready', ...ready, do: 'traffic', service: name, namespace, rate: 3 };
   return { tries: [...POD_TRIES, USERS_TRY], ...span, moments, timeline: [traffic] };
+}
+
+/** Returns the seconds that the slowest pod needs to pass its probes, with time to pull its image. */
+function findLongestStart(manifests: readonly Manifest[]): number {
+  const delays = listWorkloads(manifests)
+    .flatMap(({ podSpec }) => toList(podSpec.containers))
+    .map((container) =>
+      sumBy(['startupProbe', 'readinessProbe'], (name) => {
+        const probe = getField(container, name);
+        const { initialDelaySeconds = 0, periodSeconds = 10 } = asFields(probe);
+        return (probe ? Math.ceil(Number(initialDelaySeconds) + Number(periodSeconds)) : 0) || 0;
+      }),
+    );
+  return Math.min(MAX_START_SECONDS, Math.max(0, ...delays) + 20);
 }
 
 /** A draft with any of these fields already defines what its run shows, and is left unchanged. */
@@ -133,7 +151,7 @@ export function withAppOpening(document: object): object {
   const calls = findCalls(manifests);
   const opened = {
     ...document,
-    ...createOpening(listServices(manifests)[0] ?? ''),
+    ...createOpening(listServices(manifests)[0] ?? '', manifests),
     ...(calls.length > 0 && { cluster: { calls: writeCallsField(calls), ...asFields(cluster) } }),
   };
   return 'scenario' in readDocument(opened) ? opened : document;

@@ -3,7 +3,7 @@
 import { groupByKey, sumBy } from '../../sim/base/kernel/lists';
 import { MAX_MANIFESTS } from '../../sim/clients/kubectl/schema';
 import type { Manifest } from '../../sim/kube/api/types';
-import { findFieldLine, type ManifestDocument } from '../read/manifestDocuments';
+import { findFieldPlace, type ManifestDocument } from '../read/manifestDocuments';
 import { readDocument } from '../read/readDocument';
 import { APP_LIMITS } from './appLimits';
 import { createAppScenario, OBJECTS_PATH } from './appScenario';
@@ -183,7 +183,7 @@ type Place = Pick<AppProblem, 'file' | 'line' | 'title'>;
 function locateInObject(object: AppObject | undefined, field: readonly (string | number)[]): Place {
   const source = object?.source;
   if (!source) return { file: '', line: 0, title: '' };
-  return { file: source.file, line: findFieldLine(source, field), title: source.title };
+  return { ...findFieldPlace(source, field), title: source.title };
 }
 
 /** Finds a path of the app's scenario in its files. `file` is '' if it is not in any. */

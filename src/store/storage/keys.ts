@@ -137,6 +137,8 @@ const ownApp = object(
     /** `KustomizeChoice` explains these two. */
     overlay: text,
     added: list(text),
+    /** `AppFiles` explains this, and `AppCall` its fields. */
+    secretCalls: list(object({ from: text, to: text, port: count, isOptional: flag })),
   },
 );
 

@@ -2,7 +2,7 @@
 
 import type { Manifest } from '../../../sim/kube/api/types';
 import { getAppGraph } from './appGraph';
-import { type AppCall, canCall, findCalls } from './findCalls';
+import { type AppCall, canCall, getCallKey } from './findCalls';
 
 export const CALL_MODES = ['required', 'optional', 'none'] as const;
 export type CallMode = (typeof CALL_MODES)[number];
@@ -10,8 +10,6 @@ export type CallMode = (typeof CALL_MODES)[number];
 export interface CallChoice extends Pick<AppCall, 'from' | 'to'> {
   readonly mode: CallMode;
 }
-
-export const getCallKey = ({ from, to }: Pick<AppCall, 'from' | 'to'>): string => `${from} ${to}`;
 
 export function getCallMode(call: AppCall | undefined): CallMode {
   if (call === undefined) return 'none';
@@ -36,16 +34,16 @@ export function applyCallChoices(
   return [...calls.values()];
 }
 
-/** Returns the choices that turn the calls in the manifests into `calls`. */
+/** Returns the choices that turn the `found` calls into `calls`. */
 export function listCallChoices(
-  manifests: readonly Manifest[],
+  found: readonly AppCall[],
   calls: readonly AppCall[],
 ): CallChoice[] {
   const index = (list: readonly AppCall[]) => new Map(list.map((it) => [getCallKey(it), it]));
-  const [found, chosen] = [index(findCalls(manifests)), index(calls)];
-  return [...new Map([...found, ...chosen])].flatMap(([key, { from, to }]) => {
+  const [known, chosen] = [index(found), index(calls)];
+  return [...new Map([...known, ...chosen])].flatMap(([key, { from, to }]) => {
     const mode = getCallMode(chosen.get(key));
-    return mode === getCallMode(found.get(key)) ? [] : { from, to, mode };
+    return mode === getCallMode(known.get(key)) ? [] : { from, to, mode };
   });
 }
 

@@ -26,9 +26,15 @@ export const findCalls = memoizeByIdentity((manifests: readonly Manifest[]): App
   // A database often shares a ConfigMap with its clients, and calls none of the hosts in it.
   const callers = [...graph.workloads.values()].filter(({ isDataStore }) => !isDataStore);
   const named = callers.flatMap((workload) => findWorkloadCalls(graph, workload));
-  const all = [...findPageCalls(graph, listIngressRoutes(manifests)), ...named];
-  return [...new Map(all.map((call) => [`${call.from} ${call.to}`, call])).values()];
+  return mergeCalls(findPageCalls(graph, listIngressRoutes(manifests)), named);
 });
+
+export const getCallKey = ({ from, to }: Pick<AppCall, 'from' | 'to'>): string => `${from} ${to}`;
+
+/** Of two calls between the same ends, the later one stays. */
+export function mergeCalls(...lists: (readonly AppCall[])[]): AppCall[] {
+  return [...new Map(lists.flat().map((call) => [getCallKey(call), call])).values()];
+}
 
 /**
  * Where an Ingress sends `/` to a front end and `/api` to a back end, the browser calls the back end.

@@ -82,7 +82,7 @@ async function drop(texts: Texts): Promise<AppFiles> {
 
 function edit(app: AppFiles, texts: Texts): AppFiles {
   const files = new Map([...app.files, ...toFiles(texts)].map((file) => [file.name, file]));
-  return keepManifests({ ...app, files: [...files.values()] }, app.files);
+  return keepManifests({ ...app, files: [...files.values()] }, app);
 }
 
 const listTitles = (app: AppFiles) => getApp(app).objects.map(({ source }) => source?.title);

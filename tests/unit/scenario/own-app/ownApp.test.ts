@@ -3,8 +3,8 @@ import { SAMPLE_APPS } from '../../../../src/content/own-app/sampleApps';
 import { mapNarrator } from '../../../../src/explain/captions/map/narrator';
 import { createReport } from '../../../../src/features/pages/home/own-app/report';
 import { resolveMoment } from '../../../../src/player/moments';
-import type { AppSettings } from '../../../../src/scenario/own-app/appCluster';
 import { APP_LIMITS } from '../../../../src/scenario/own-app/appLimits';
+import type { AppSettings } from '../../../../src/scenario/own-app/appScenario';
 import {
   createAppScenario,
   getDefaultSettings,

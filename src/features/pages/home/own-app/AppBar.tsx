@@ -1,14 +1,19 @@
 /**
- * The row above a user's running app: its overlay, Service, nodes and zones, and the buttons that open its
- * report and its manifests.
+ * The row above a user's running app: its overlay, Service, nodes, zones and calls, and the buttons
+ * that open its report and its manifests.
  */
 
 import '../../../session/notices/notices.css';
 import { useMemo, useState } from 'react';
 import { lazyComponent } from '../../../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../../../hooks/useOrrery';
-import type { AppSettings } from '../../../../scenario/own-app/appCluster';
-import { getDefaultSettings, readAppScenario } from '../../../../scenario/own-app/appScenario';
+import {
+  type AppSettings,
+  getDefaultSettings,
+  readAppScenario,
+} from '../../../../scenario/own-app/appScenario';
+import { listCallChoices } from '../../../../scenario/own-app/calls/callChoices';
+import { addSecretCalls } from '../../../../scenario/own-app/calls/secretCalls';
 import { withAppliedObjects } from '../../../../scenario/own-app/chooseObjects';
 import { OWN_APP } from '../../../../scenario/own-app/ownAppName';
 import { listServices } from '../../../../scenario/own-app/services';
@@ -20,7 +25,8 @@ import type { State } from '../../../../store/store';
 import { collectDocumentWarnings } from '../../../session/notices/collectWarnings';
 import type { DialogRequest } from './AppDialog';
 import { ArrivalDialog } from './ArrivalDialog';
-import { type AppFiles, addFiles, getApp, NO_FILES } from './appFiles';
+import { type AppFiles, addFiles, getApp, NO_FILES, withRealSecrets } from './appFiles';
+import { CallsButton } from './calls/CallsButton';
 import { withKustomizeReport } from './kustomizeReport';
 import { OverlayField } from './OverlayField';
 import { createReport } from './report';
@@ -53,33 +59,42 @@ export function AppBar({ route, arrived, onArrivalHandled }: Props) {
     const read = readDocument(document);
     return 'scenario' in read ? collectDocumentWarnings(read.scenario, lang) : [];
   }, [document, lang]);
+  const foundCalls = useMemo(() => addSecretCalls(manifests, app.secretCalls), [manifests, app]);
   const applied = withAppliedObjects(getApp(app), manifests);
   const findings = createReport(applied, { refused: refused ?? [], gaps }, lang);
   const report = withKustomizeReport(findings, getApp(app), lang);
 
   /** Runs the edited files. Keeps the settings that the user has changed, and recomputes the rest. */
   function runEdited(seen: OwnApp, edited: AppFiles & Pick<OwnApp, 'draft'>): void {
-    const defaults = getDefaultSettings(manifests);
+    const defaults = getDefaultSettings(manifests, settings.calls);
     setDialog(null);
     void runEditedApp(orrery, seen, edited, {
       ...(settings.zones !== Math.min(defaults.zones, settings.nodes) && { zones: settings.zones }),
       ...(settings.service !== defaults.service && { service: settings.service }),
       ...(settings.nodes !== defaults.nodes && { nodes: settings.nodes }),
+      callChoices: listCallChoices(foundCalls, settings.calls ?? foundCalls),
     });
   }
   function runOverlay(overlay: string): void {
     const seen = withStoredDraft(app);
     runEdited(seen, { ...seen, overlay });
   }
+  function change(changed: Partial<AppSettings>): void {
+    void changeSettings(orrery, app, settings, { ...settings, ...changed });
+  }
   /** These are in the bar, and on a phone in the dialog. */
   const fields = (
     <div className="own-app-settings">
       <SettingFields
-        services={listServices(manifests)}
+        services={[...new Set([...listServices(manifests), settings.service])].filter(Boolean)}
         settings={settings}
-        onChange={(change) =>
-          void changeSettings(orrery, app, settings, { ...settings, ...change })
-        }
+        onChange={change}
+      />
+      <CallsButton
+        manifests={manifests}
+        found={foundCalls}
+        calls={settings.calls ?? []}
+        onChange={(calls) => change({ calls })}
       />
     </div>
   );
@@ -121,7 +136,7 @@ export function AppBar({ route, arrived, onArrivalHandled }: Props) {
       {arrived && (
         <ArrivalDialog
           arrived={arrived}
-          onAdd={() => addArrived(arrived)}
+          onAdd={() => addArrived(withRealSecrets(arrived))}
           onRunAlone={() => {
             onArrivalHandled();
             void runApp(orrery, identifyApp(arrived));

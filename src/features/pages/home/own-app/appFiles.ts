@@ -1,6 +1,8 @@
 /** Reads the files of a user's app, and keeps those that make its objects, without their credentials. */
 
 import { APP_LIMITS } from '../../../../scenario/own-app/appLimits';
+import { type AppCall, mergeCalls } from '../../../../scenario/own-app/calls/findCalls';
+import { findSecretCalls } from '../../../../scenario/own-app/calls/secretCalls';
 import { keepFiles } from '../../../../scenario/own-app/keepFiles';
 import { isKustomization } from '../../../../scenario/own-app/kustomizationSections';
 import { type App, type KustomizeChoice, readApp } from '../../../../scenario/own-app/readApp';
@@ -25,6 +27,8 @@ export interface AppFiles extends KustomizeChoice {
   readonly unread: readonly string[];
   /** Those of the other files from which a tool makes manifests. */
   readonly sources?: readonly ToolSource[] | undefined;
+  /** The calls that only the replaced values of its Secrets have named. */
+  readonly secretCalls?: readonly AppCall[] | undefined;
 }
 
 export const NO_FILES: AppFiles = { title: '', files: [], unread: [] };
@@ -37,6 +41,14 @@ export const getApp = memoizeByIdentity((appFiles: AppFiles): App => {
 
 export function listManifests({ objects }: App): Manifest[] {
   return objects.map(({ manifest }) => manifest);
+}
+
+/** The files that were just read, with their credentials. No app holds them, so none can store them. */
+const unmaskedFiles = new WeakMap<AppFiles, readonly ManifestFile[]>();
+
+/** A Secret that joins an app may name its Services. The result is only for `keepManifests`. */
+export function withRealSecrets(arrived: AppFiles): AppFiles {
+  return { ...arrived, files: unmaskedFiles.get(arrived) ?? arrived.files };
 }
 
 /** Reads the app's files. Returns null if the manifests exceed the size limit. */
@@ -56,13 +68,28 @@ export async function readAppFiles(
   );
   const [root = ''] = roots.size === 1 && !roots.has(PASTED_FILE) ? roots : [];
   const title = root.replace(/\.(?:ya?ml|json)$/, '').slice(0, 60);
-  const kept = keepManifests({ title, files: shrinkExports(files), unread });
+  const shrunk = shrinkExports(files);
+  const kept = keepManifests({ title, files: shrunk, unread });
+  const names = new Set(kept.files.map(({ name }) => name));
   const size = kept.files.reduce((total, { text }) => total + text.length, 0);
+  unmaskedFiles.set(
+    kept,
+    shrunk.filter(({ name }) => names.has(name)),
+  );
   return size > APP_LIMITS.characters ? null : kept;
 }
 
-/** Of any other file, only the name stays. `earlier` are the files that were kept before an edit. */
-export function keepManifests(app: AppFiles, earlier: readonly ManifestFile[] = []): AppFiles {
+/** Of any other file, only the name stays. `earlier` is what was kept before an edit. */
+export function keepManifests(app: AppFiles, earlier?: AppFiles): AppFiles {
+  const kept = maskApp(app, earlier?.files ?? []);
+  const texts = new Map(app.files.map(({ name, text }) => [name, text]));
+  const isMasked = kept.files.some(({ name, text }) => texts.get(name) !== text);
+  const found = isMasked ? findSecretCalls(app.files, getApp(kept), kept) : [];
+  const secretCalls = mergeCalls(earlier?.secretCalls ?? [], found);
+  return secretCalls.length > 0 ? { ...kept, secretCalls } : kept;
+}
+
+function maskApp(app: AppFiles, earlier: readonly ManifestFile[]): AppFiles {
   const { title, files, unread, sources = [], overlay, added } = app;
   const sorted = keepFiles(files, unread, earlier);
   const kept = {

@@ -4,8 +4,10 @@ import { create } from 'zustand';
 import type { Orrery } from '../../../../hooks/useOrrery';
 import { formatAddress, type Link } from '../../../../protocols/link/link';
 import type { UserAction } from '../../../../scenario/format/types';
-import { type AppSettings, getNodeName } from '../../../../scenario/own-app/appCluster';
-import { createAppScenario } from '../../../../scenario/own-app/appScenario';
+import { getNodeName } from '../../../../scenario/own-app/appCluster';
+import { type AppSettings, createAppScenario } from '../../../../scenario/own-app/appScenario';
+import { applyCallChoices, type CallChoice } from '../../../../scenario/own-app/calls/callChoices';
+import { addSecretCalls } from '../../../../scenario/own-app/calls/secretCalls';
 import { OWN_APP } from '../../../../scenario/own-app/ownAppName';
 import { readDocument } from '../../../../scenario/read/readDocument';
 import { OWN_APP_PAGE } from '../../../../store/appLocation';
@@ -20,6 +22,11 @@ import { type AppFiles, getApp, keepManifests, listManifests } from './appFiles'
 import { type OwnApp, saveApp } from './storedApps';
 
 type Page = Pick<Orrery, 'store' | 'address'>;
+
+interface ChosenSettings extends Partial<AppSettings> {
+  /** Changes to the calls that the files name. They count if `calls` is absent. */
+  readonly callChoices?: readonly CallChoice[];
+}
 
 interface RunOutcome {
   /** The latest app that had nothing to run. */
@@ -54,16 +61,16 @@ export async function runEditedApp(
   page: Page,
   app: OwnApp,
   changes: AppFiles & Pick<OwnApp, 'draft'>,
-  settings: Partial<AppSettings> = {},
+  settings: ChosenSettings = {},
 ): Promise<void> {
-  const kept = { ...keepManifests(changes, app.files), draft: changes.draft };
+  const kept = { ...keepManifests(changes, app), draft: changes.draft };
   const document = prepareRun(page, app, kept, settings);
   const leftCount = page.store.getState().place.page === 'stage' ? countActions(page) : 0;
   if (document) await openRun(page, app, document, {}, leftCount);
   else await page.address.leaveFor(OWN_APP_PAGE.link);
 }
 
-/** Runs the open app on another cluster or with another Service, with the actions that still fit. */
+/** Runs the open app on another cluster, or with another Service or other calls, with the actions that still fit. */
 export async function changeSettings(
   page: Page & Pick<Orrery, 'session'>,
   app: OwnApp,
@@ -118,7 +125,7 @@ function prepareRun(
   { store }: Page,
   app: OwnApp,
   changes: Partial<OwnApp>,
-  settings: Partial<AppSettings>,
+  { callChoices = [], ...settings }: ChosenSettings,
 ): object | null {
   const changed = { ...app, ...changes };
   const isEmpty = changed.files.length === 0 && app.savedAt === undefined;
@@ -127,7 +134,12 @@ function prepareRun(
   useRunOutcome.setState({ ...NO_OUTCOME, unfinished: manifests.length === 0 ? saved : null });
   if (manifests.length === 0) return null;
   changeView(store, { source: '' });
-  return createAppScenario(saved.title, manifests, settings);
+  const calls = applyCallChoices(
+    manifests,
+    addSecretCalls(manifests, saved.secretCalls),
+    callChoices,
+  );
+  return createAppScenario(saved.title, manifests, { calls, ...settings });
 }
 
 /** Returns the run's address. */

@@ -126,7 +126,7 @@ const toStoredFiles = memoizeByIdentity((files: readonly ManifestFile[]) =>
 
 /** The editor shows a Secret as it is typed, but its values are never stored. */
 function toStored(app: OwnApp): Stored<'ownApp'> {
-  const { title, files, unread, sources, draft, overlay, added, savedAt = 0 } = app;
+  const { title, files, unread, sources, draft, overlay, added, secretCalls, savedAt = 0 } = app;
   return {
     title,
     files: toStoredFiles(files),
@@ -136,5 +136,6 @@ function toStored(app: OwnApp): Stored<'ownApp'> {
     ...(sources && { sources }),
     ...(overlay !== undefined && { overlay }),
     ...(added && { added }),
+    ...(secretCalls && { secretCalls }),
   };
 }

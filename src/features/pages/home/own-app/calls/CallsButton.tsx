@@ -5,12 +5,14 @@ import { lazyComponent } from '../../../../../hooks/lazyModule';
 import { getAppGraph } from '../../../../../scenario/own-app/calls/appGraph';
 import {
   applyCallChoices,
-  type CallChoice,
-  getCallKey,
   getCallMode,
   listCallableServices,
 } from '../../../../../scenario/own-app/calls/callChoices';
-import type { AppCall } from '../../../../../scenario/own-app/calls/findCalls';
+import {
+  type AppCall,
+  getCallKey,
+  mergeCalls,
+} from '../../../../../scenario/own-app/calls/findCalls';
 import type { Manifest } from '../../../../../sim/kube/api/types';
 import { useCallTexts } from './texts';
 
@@ -22,7 +24,7 @@ interface Props {
   readonly found: readonly AppCall[];
   /** The calls of the open run. */
   readonly calls: readonly AppCall[];
-  readonly onChange: (calls: readonly AppCall[], choice: CallChoice) => void;
+  readonly onChange: (calls: readonly AppCall[]) => void;
 }
 
 export function CallsButton({ manifests, found, calls, onChange }: Props) {
@@ -32,10 +34,10 @@ export function CallsButton({ manifests, found, calls, onChange }: Props) {
   const canAdd = workloads.some((from) => listCallableServices(manifests, from).length > 0);
   if (calls.length === 0 && !canAdd) return null;
   const running = new Map(calls.map((call) => [getCallKey(call), call]));
-  const known = [...new Map([...found, ...calls].map((call) => [getCallKey(call), call])).values()];
+  const known = mergeCalls(found, calls);
   return (
     <>
-      <button type="button" className="quiet" onClick={() => setIsOpen(true)}>
+      <button type="button" className="quiet own-app-open-calls" onClick={() => setIsOpen(true)}>
         {texts.open(calls.length)}
       </button>
       {isOpen && (
@@ -46,7 +48,7 @@ export function CallsButton({ manifests, found, calls, onChange }: Props) {
             to,
             mode: getCallMode(running.get(getCallKey({ from, to }))),
           }))}
-          onChange={(rows, choice) => onChange(applyCallChoices(manifests, known, rows), choice)}
+          onChange={(rows) => onChange(applyCallChoices(manifests, known, rows))}
           onClose={() => setIsOpen(false)}
         />
       )}

@@ -8,9 +8,9 @@ import { getAppGraph } from '../../../../../scenario/own-app/calls/appGraph';
 import {
   CALL_MODES,
   type CallChoice,
-  getCallKey,
   listCallableServices,
 } from '../../../../../scenario/own-app/calls/callChoices';
+import { getCallKey } from '../../../../../scenario/own-app/calls/findCalls';
 import type { Manifest } from '../../../../../sim/kube/api/types';
 import { useOwnAppTexts } from '../texts';
 import { useCallTexts } from './texts';
@@ -19,7 +19,7 @@ interface Props {
   readonly manifests: readonly Manifest[];
   /** The calls of the run, and those that it leaves out. */
   readonly initialRows: readonly CallChoice[];
-  readonly onChange: (rows: readonly CallChoice[], choice: CallChoice) => void;
+  readonly onChange: (rows: readonly CallChoice[]) => void;
   readonly onClose: () => void;
 }
 
@@ -38,7 +38,7 @@ export default function CallsDialog({ manifests, initialRows, onChange, onClose 
   function choose(choice: CallChoice): void {
     const next = [...new Map([...rows, choice].map((row) => [getCallKey(row), row])).values()];
     setRows(next);
-    onChange(next, choice);
+    onChange(next);
   }
   return (
     <Modal className="open-dialog own-app-calls" labelledBy="own-app-calls" onClose={onClose}>
