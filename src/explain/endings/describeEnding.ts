@@ -91,8 +91,13 @@ export function describeEnding(
     ...describeStaleQuota(status, outcome),
   ].map((text) => toEnding({ text }));
   const unfinishedWork = describeUnfinishedWork(status, outcome);
-  const last = unfinishedWork.pop();
   const failedCall = describeCallFault(status);
+  // Blocked pods explain a failed call, and so follow it. An autoscaler's trouble does not.
+  if (failedCall && unfinishedWork.length > 0) {
+    const isLast = findWorkStops(status).every(({ stage }) => stage === 'other');
+    unfinishedWork.splice(isLast ? unfinishedWork.length : 0, 0, failedCall);
+  }
+  const last = unfinishedWork.pop();
   if (last) {
     const relevant =
       status.outage === null
@@ -102,7 +107,6 @@ export function describeEnding(
       ...relevant.reverse().map(toEnding),
       ...componentCaptions,
       ...remarks,
-      ...(failedCall ? [failedCall] : []),
       ...unfinishedWork,
     ];
     const captions = [...lines, { ...last, subjects: [] }];

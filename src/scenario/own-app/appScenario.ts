@@ -1,23 +1,18 @@
 /** Writes the scenario that runs an app's manifests, and reads them and their settings back. */
 
 import { asFields } from '../../sim/base/kernel/json';
-import { sumBy } from '../../sim/base/kernel/lists';
 import type { Manifest } from '../../sim/kube/api/types';
 import { readDocument } from '../read/readDocument';
 import { type ClusterSettings, createAppCluster } from './appCluster';
 import { readCallsField, writeCallsField } from './calls/callsField';
 import { type AppCall, findCalls } from './calls/findCalls';
 import { isTooLargeToApply } from './largeObjects';
+import { APPLY_SECONDS, findDeadline } from './openingTimes';
 import { OWN_APP } from './ownAppName';
 import { listServices } from './services';
 import { sizeCluster } from './sizeCluster';
-import { getField, listWorkloads, toList } from './workloads';
+import { getField, listWorkloads } from './workloads';
 
-/** The manifests are applied at this time, when all nodes have joined, so that the pods spread. */
-const APPLY_SECONDS = 10;
-/** If some pods are still not ready at this time, the app is shown anyway, unless a probe starts late. */
-const DEADLINE_SECONDS = 70;
-const MAX_START_SECONDS = 330;
 /** Where the manifests are in the document. */
 export const OBJECTS_PATH = ['timeline', 0, 'objects'] as const;
 
@@ -91,7 +86,7 @@ function createOpening(
   manifests: readonly Manifest[],
 ): { readonly timeline: readonly object[] } & Record<string, unknown> {
   const [namespace, name] = service.split('/');
-  const deadline = Math.max(DEADLINE_SECONDS, APPLY_SECONDS + findLongestStart(manifests));
+  const deadline = findDeadline(manifests);
   const orAt = `${deadline}s`;
   const path = 'kubectl.last.isRunning';
   const moments = {
@@ -106,20 +101,6 @@ function createOpening(
     return { tries: POD_TRIES, ...span, moments: { ...moments, ready }, timeline: [] };
   const traffic = { name: 'ready', ...ready, do: 'traffic', service: name, namespace, rate: 3 };
   return { tries: [...POD_TRIES, USERS_TRY], ...span, moments, timeline: [traffic] };
-}
-
-/** Returns the seconds that the slowest pod needs to pass its probes, with time to pull its image. */
-function findLongestStart(manifests: readonly Manifest[]): number {
-  const delays = listWorkloads(manifests)
-    .flatMap(({ podSpec }) => toList(podSpec.containers))
-    .map((container) =>
-      sumBy(['startupProbe', 'readinessProbe'], (name) => {
-        const probe = getField(container, name);
-        const { initialDelaySeconds = 0, periodSeconds = 10 } = asFields(probe);
-        return (probe ? Math.ceil(Number(initialDelaySeconds) + Number(periodSeconds)) : 0) || 0;
-      }),
-    );
-  return Math.min(MAX_START_SECONDS, Math.max(0, ...delays) + 20);
 }
 
 /** A draft with any of these fields already defines what its run shows, and is left unchanged. */

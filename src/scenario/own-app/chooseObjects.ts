@@ -80,7 +80,11 @@ export function chooseObjects(all: readonly ManifestDocument[]): ChosenObjects {
   const written = choices.map(({ object }) => object);
   const exceededLimit = findExceededLimit(written.map(({ manifest }) => manifest));
   if (exceededLimit !== null) return { ...NO_OBJECTS, exceededLimit };
+  // Validating each object alone is slow, and needed only to find the invalid ones.
+  const allManifests = written.map(({ manifest }) => manifest);
+  const isValid = 'scenario' in readDocument(createAppScenario('', allManifests));
   const accepted = written.filter((object) => {
+    if (isValid) return true;
     const refusals = findValidationProblems(object);
     problems.push(...refusals);
     return refusals.length === 0;

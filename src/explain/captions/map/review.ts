@@ -11,6 +11,7 @@ import {
   judgeUsers,
   listLostNodes,
   listNodesWithDeletedPods,
+  listRoutes,
   listStages,
   listUnnoticedLostNodes,
 } from '../../../diagnosis/clusterStatus';
@@ -181,6 +182,7 @@ function findAwaited(writer: MapCaptionWriter): Wait | null {
     !hasFailure &&
     !isDeletedPodListed(status) &&
     !lacksCloudPath(status) &&
+    listRoutes(status).length > 0 &&
     findCallFault(status) === null &&
     judgeUsers(status) !== 'served' &&
     listStages(status).includes('podsReady') &&

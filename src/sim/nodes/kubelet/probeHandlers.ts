@@ -75,6 +75,9 @@ export function formatProbeFailure(
   return `${get}: ${answer === 'refused' ? refused : answer.error}`;
 }
 
+/** A pipe or a substitution, as in `tool status | grep OK`. A tool that is not simulated prints nothing. */
+const READS_OUTPUT = /[^|]\|[^|]|\$\(|`/;
+
 export function evaluateExecProbe(
   { program, startedAt, instance }: RuntimeContainer,
   { exec, timeoutSeconds = 1 }: Probe,
@@ -83,7 +86,8 @@ export function evaluateExecProbe(
 ): string | null {
   if (isTimedOut)
     return `command timed out: ${JSON.stringify(exec?.command?.join(' '))} timed out after ${timeoutSeconds}s`;
-  if (exitCode !== 0) return output.map(({ text }) => text).join('');
+  const isUnfounded = isAssumed && READS_OUTPUT.test(exec?.command?.join(' ') ?? '');
+  if (exitCode !== 0 && !isUnfounded) return output.map(({ text }) => text).join('');
   if (!isAssumed || instance.servers.length === 0) return null;
   // A tool that is not simulated is assumed to ask the container's program whether it is up.
   const age = now - startedAt;

@@ -145,3 +145,22 @@ test('a typed command’s story stops only when the users’ verdict has followe
   expect(down).toEqual(['allFail', expect.stringContaining('api cannot reach db')]);
   expect(up).toEqual(['served', 'The control plane works, and 4 pods are Ready.']);
 });
+
+test('a probe that searches an unknown tool’s output passes, and the failed call outranks an autoscaler', () => {
+  const probe = (line) => ({
+    container: `          readinessProbe: { exec: { command: [sh, -c, "${line}"] } }\n`,
+  });
+  const autoscaler = `apiVersion: autoscaling/v1
+kind: HorizontalPodAutoscaler
+metadata: { name: shop }
+spec: { scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: shop }, maxReplicas: 2 }
+`;
+  const front = workload('shop', { container: naming('db') }).replace(/ +resources:.*\n/, '');
+  const app = read(
+    [front, service('shop', 'NodePort'), autoscaler],
+    tier('db', [], probe('dbctl health | grep -q OK')),
+  );
+  const { sentences } = play([[50, scale('db', 0)]], 75, app);
+  expect(sentences[0]).not.toMatch(/fail|not Ready/);
+  expect(sentences.at(-1)).toContain('shop cannot reach db');
+});
