@@ -166,3 +166,16 @@ describe('users call', () => {
     });
   });
 });
+
+test('a mention with a port decides over a bare name', () => {
+  const env = [
+    { name: 'HOST', value: 'db' },
+    { name: 'URL', value: 'db:81' },
+  ];
+  expect(find({ env })).toEqual(['db:81']);
+});
+
+test('a Service that shares only one label with a workload is not its own', () => {
+  const other = service('canary', { selector: { app: 'web', track: 'canary' } });
+  expect(find({ args: ['--url=http://canary'] }, {}, other)).toEqual(['canary:80']);
+});

@@ -164,3 +164,8 @@ spec: { scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: shop }, m
   expect(sentences[0]).not.toMatch(/fail|not Ready/);
   expect(sentences.at(-1)).toContain('shop cannot reach db');
 });
+
+test('a call that succeeds does not answer for one to another port of that Service', () => {
+  const app = read(tier('shop', ['db', 'api']), tier('api', ['db:81']), tier('db'));
+  expect(play([], 25, app).sentences.at(-1)).toContain('api calls db on a port');
+});
