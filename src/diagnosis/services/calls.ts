@@ -3,7 +3,7 @@
 import { memoizeByIdentity } from '../../sim/base/kernel/memoize';
 import { isReady } from '../../sim/kube/api/conditions';
 import { getCalledService, getWorkloadKey } from '../../sim/kube/config/workloadCalls';
-import { readKubeSpec } from '../../sim/nodes/dial/origin';
+import { readCurrentCalls } from '../../sim/nodes/host/currentCalls';
 import { findService, readStoredServices } from '../../sim/nodes/host/serviceCache';
 import { getDeepestCall, readTraffic } from '../../sim/nodes/kube-proxy/users';
 import { isRunning, listStoredRoutes } from '../../sim/nodes/kube-proxy/usersStatus';
@@ -15,12 +15,13 @@ export interface CallFault {
   readonly from: string;
   /** The `NAMESPACE/NAME` of the Service. */
   readonly to: string;
+  readonly port: number;
   readonly reason: 'noService' | 'noReadyPod' | 'noPort' | 'deadEndpoint' | 'noAnswer';
 }
 
 /** Lists the keys of the Services that the users' requests need through `cluster.calls`. */
 export const listNeededServices = memoizeByIdentity(({ world, pods }: Status): string[] => {
-  const calls = readKubeSpec(world.entities)?.kubelets[0]?.calls;
+  const calls = readCurrentCalls(world.entities);
   if (calls === undefined) return [];
   const stored = readStoredServices(world.entities);
   const callers = new Map(pods.map((pod) => [getWorkloadKey(pod), pod.metadata]));
@@ -49,12 +50,15 @@ export function findCallFault(status: Status): CallFault | null {
   for (const [index, key] of listUsedServices(world).entries()) {
     const call = getDeepestCall(services[key]?.users?.lastFailure ?? null);
     if (call?.workload === undefined || users[index]?.verdict === 'allServed') continue;
+    const calls = readCurrentCalls(world.entities)?.[call.workload] ?? [];
+    if (!calls.some(({ host, port }) => host === call.host && port === call.port)) continue;
     const to = getCalledService(call.host, call.workload);
     const reason =
       to === ''
         ? 'noAnswer'
         : (diagnoseService(status, to) ?? LASTING_FAILURES[call.failure?.reason ?? 'none']);
-    if (reason !== undefined) return { from: call.workload, to: to || `/${call.host}`, reason };
+    if (reason !== undefined)
+      return { from: call.workload, to: to || `/${call.host}`, port: call.port ?? 0, reason };
   }
   return null;
 }

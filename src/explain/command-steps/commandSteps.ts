@@ -8,6 +8,7 @@ import { nextTask } from '../../player/nextTask';
 import { hasCausesToFind } from '../../scenario/run/guideParts';
 import type { Micros, SimEvent } from '../../sim/base/kernel/types';
 import { addChange, startChanges } from '../endings/changes';
+import { describeCallFault } from '../endings/describeCallFault';
 import { describeEnding } from '../endings/describeEnding';
 import { readFacts } from '../facts/factLog';
 import { groupFacts } from '../facts/groupFacts';
@@ -143,6 +144,9 @@ function findEnding(
   const after = readStatus(history, history.getEventCountAt(settledAt), settledAt);
   const changes = addChange(startChanges(before), before, after);
   const hasEvicted = work.some(({ fact }) => fact.kind === 'evicted');
-  const { en, ko } = describeEnding(after, { ...changes, hasEvicted }).ending.sentence;
+  // The steps have told of blocked work, and none of them of the users.
+  const ending =
+    describeCallFault(after) ?? describeEnding(after, { ...changes, hasEvicted }).ending;
+  const { en, ko } = ending.sentence;
   return { en, ko };
 }

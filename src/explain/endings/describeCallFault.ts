@@ -17,8 +17,8 @@ const buildSentence = defineSentences('call', 'ink', {
     ko: '{to} 서비스가 없어서 {from}의 호출과 사용자 요청이 실패해요.',
   },
   noPort: {
-    en: 'Users fail: {from} calls {to} on a port that this Service lacks.',
-    ko: '{from:이/가} {to} 서비스에 없는 포트를 호출해서 사용자 요청이 실패해요.',
+    en: 'Users fail: {from} calls {to} on port {port}, which that Service lacks.',
+    ko: '{from:이/가} {to} 서비스에 없는 {port}번 포트를 호출해서 사용자 요청이 실패해요.',
   },
   deadEndpoint: {
     en: 'Users fail: {from} calls {to}, which lists a pod that does not run.',
@@ -38,7 +38,11 @@ const buildSentence = defineSentences('call', 'ink', {
 export function describeCallFault(status: Status): EndingLine | null {
   const fault = findCallFault(status);
   if (fault === null) return null;
-  const said = buildSentence(fault.reason, { from: getName(fault.from), to: getName(fault.to) });
+  const said = buildSentence(fault.reason, {
+    port: fault.port,
+    from: getName(fault.from),
+    to: getName(fault.to),
+  });
   const whole = addClause(said, buildSentence('assumed'));
   return {
     kind: 'rest',

@@ -29,7 +29,7 @@ export function applyCallChoices(
     const key = getCallKey({ from, to });
     const port = known.get(key)?.port ?? services.get(to)?.ports[0];
     if (mode === 'none' || port === undefined || !workloads.has(from)) calls.delete(key);
-    else calls.set(key, { from, to, port, isOptional: mode === 'optional' });
+    else calls.set(key, { ...known.get(key), from, to, port, isOptional: mode === 'optional' });
   }
   return [...calls.values()];
 }

@@ -11,10 +11,10 @@ export function writeCallsField(calls: readonly AppCall[]): object {
   return Object.fromEntries(groups.map(([from, list]) => [from, list.map(writeCall)]));
 }
 
-function writeCall({ from, to, port, isOptional }: AppCall): object {
+function writeCall({ from, to, port, isOptional, variable }: AppCall): object {
   const [namespace, name] = to.split('/');
   const host = from.startsWith(`${namespace}/`) ? name : `${name}.${namespace}.svc`;
-  return { host, port, ...(isOptional && { optional: true }) };
+  return { host, port, ...(isOptional && { optional: true }), ...(variable && { variable }) };
 }
 
 /** `field` is valid, but may have been written by hand. Calls that leave the cluster are skipped. */
@@ -22,9 +22,10 @@ export function readCallsField(field: unknown): AppCall[] {
   return Object.entries(asFields(field)).flatMap(([key, list]) =>
     toList(list).flatMap((call): AppCall | [] => {
       const from = key.includes('/') ? key : `default/${key}`;
-      const { host = call, port = 80, optional } = asFields(call);
+      const { host = call, port = 80, optional, variable } = asFields(call);
       const to = getCalledService(String(host), from);
-      return to === '' ? [] : { from, to, port: Number(port), isOptional: optional === true };
+      const read = { from, to, port: Number(port), isOptional: optional === true };
+      return to === '' ? [] : { ...read, ...(typeof variable === 'string' && { variable }) };
     }),
   );
 }

@@ -3,19 +3,23 @@
 import { groupByKey } from '../../../sim/base/kernel/lists';
 import { memoizeByIdentity } from '../../../sim/base/kernel/memoize';
 import type { Manifest } from '../../../sim/kube/api/types';
+import { getCalledService } from '../../../sim/kube/config/workloadCalls';
 import { type AppGraph, type AppService, type AppWorkload, getAppGraph } from './appGraph';
 import type { HostMention } from './hostMentions';
 import { type IngressRoute, listIngressRoutes } from './ingressRoutes';
+import { findMeantService, getNamedService } from './missingServices';
 import { listPodHosts } from './podSettings';
 
 export interface AppCall {
   /** The workload, as `namespace/name`. */
   readonly from: string;
-  /** The Service, as `namespace/name`. */
+  /** The Service, as `namespace/name`. If the app lacks it, it has one of a similar name. */
   readonly to: string;
   readonly port: number;
   /** The workload serves its users even if the call fails. */
   readonly isOptional: boolean;
+  /** The variable that has the address, so that a rollout can change it. */
+  readonly variable?: string | undefined;
 }
 
 /** Programs send traces and metrics in the background, and serve without them. */
@@ -57,22 +61,62 @@ function findPageCalls({ services }: AppGraph, routes: readonly IngressRoute[]):
   });
 }
 
-function findWorkloadCalls(graph: AppGraph, workload: AppWorkload): AppCall[] {
-  const { key: from, namespace, name, podSpec } = workload;
+function listMentions(
+  { sources }: AppGraph,
+  { namespace, name, podSpec }: AppWorkload,
+): HostMention[] {
   const mentions = listPodHosts(podSpec, (kind, source) =>
-    graph.sources.get(`${kind} ${namespace}/${source}`),
+    sources.get(`${kind} ${namespace}/${source}`),
   );
-  const calls = new Map<string, AppCall>();
   // The first mention of a Service decides, so those with a port come first.
-  for (const mention of mentions.toSorted((a, b) => Number(!a.port) - Number(!b.port))) {
-    const service = resolveService(graph, mention.host, namespace);
-    if (!service || mention.host === name || !canCall(workload, service) || calls.has(service.key))
-      continue;
-    const port = choosePort(service, mention);
-    const isOptional = TELEMETRY_KEY.test(`${mention.key} ${service.key}`);
-    if (port !== undefined) calls.set(service.key, { from, to: service.key, port, isOptional });
+  return mentions
+    .filter(({ host }) => host !== name)
+    .toSorted((a, b) => Number(!a.port) - Number(!b.port));
+}
+
+function findWorkloadCalls(graph: AppGraph, workload: AppWorkload): AppCall[] {
+  const calls = new Map<string, AppCall>();
+  for (const mention of listMentions(graph, workload)) {
+    const call = toCall(graph, workload, mention);
+    if (call && !calls.has(call.to)) calls.set(call.to, call);
   }
   return [...calls.values()];
+}
+
+function toCall(graph: AppGraph, workload: AppWorkload, mention: HostMention): AppCall | undefined {
+  const { key: from, namespace } = workload;
+  const service = resolveService(graph, mention.host, namespace);
+  const to = service?.key ?? getNamedService(mention, workload);
+  const meant =
+    service ??
+    (to === '' ? undefined : graph.services.get(findMeantService(graph, to, from) ?? ''));
+  const port = meant && canCall(workload, meant) ? choosePort(meant, mention) : undefined;
+  if (meant === undefined || port === undefined) return undefined;
+  const call = { from, to, port, isOptional: TELEMETRY_KEY.test(`${mention.key} ${to}`) };
+  const { host, variable } = mention;
+  const followsVariable =
+    variable !== undefined &&
+    getCalledService(host, from) === to &&
+    port === (mention.port ?? port);
+  // The variable has any other port, and this one stays for an address without.
+  return followsVariable
+    ? { ...call, port: meant.ports.includes(port) ? port : (meant.ports[0] ?? port), variable }
+    : call;
+}
+
+/** Lists the Services that workloads name, and that are like none of the app's. They may be elsewhere. */
+export function listOutsideServices(manifests: readonly Manifest[]): string[] {
+  const graph = getAppGraph(manifests);
+  return [...graph.workloads.values()]
+    .filter(({ isDataStore }) => !isDataStore)
+    .flatMap((workload) =>
+      listMentions(graph, workload)
+        .map((mention) => getNamedService(mention, workload))
+        .filter(
+          (to) =>
+            to !== '' && !graph.services.has(to) && !findMeantService(graph, to, workload.key),
+        ),
+    );
 }
 
 /** A Service's own pods do not call it, and only one with pods and a TCP port is simulated. */

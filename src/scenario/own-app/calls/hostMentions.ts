@@ -9,16 +9,25 @@ export interface HostMention {
   readonly port?: number | undefined;
   /** The variable, key or flag that has it as its value, or ''. */
   readonly key: string;
+  /** It stands in a URL, or under a key for a host, so it is one even if no Service has its name. */
+  readonly isSurelyHost?: boolean;
+  /** It is an nginx `upstream`, which stands for other hosts. */
+  readonly isAlias?: true;
+  /** The variable whose whole value is this address, if a running pod can read that. */
+  readonly variable?: string;
 }
 
 const HOST = String.raw`(?<host>[a-z0-9][a-z0-9.-]{0,252})(?![\w.-])`;
 const PORT = String.raw`(?::(?<port>\d{1,5})\b)`;
 const createPattern = (source: string): RegExp => new RegExp(source, 'gi');
 
-/** Forms that name a host whatever their key is. */
-const ADDRESSES = [
-  // A URL, or Go's `user:password@tcp(host)`.
+/** A URL, or Go's `user:password@tcp(host)`. */
+const URL_HOST = createPattern(
   String.raw`(?:\/\/|@tcp\()(?:[^\s/]{0,256}@)?${HOST}${PORT}?(?![^\s/]{0,256}@)`,
+);
+const UPSTREAM = createPattern(String.raw`^\s*upstream +${HOST}`);
+/** Other forms that may name a host whatever their key is. */
+const ADDRESSES = [
   String.raw`(?<![\w./-])${HOST}${PORT}(?![\w.@-])`,
   String.raw`(?<![\w.-])(?=[a-z0-9.-]{1,200}\.svc\b)${HOST}${PORT}?`,
   // The first operand of a tool that waits for a host.
@@ -36,6 +45,7 @@ const ONLY_HOST = new RegExp(String.raw`^${HOST}${PORT}?(?:\/.*)?$`, 'i');
 /** The keys below are matched as words, such as `db host` for `DB_HOST` or `dbHost`. */
 const HOST_KEY =
   /(?:^h|(?:host|hostname|host name|server|addr|address|url|uri|endpoint|upstream|broker|source|target)s?)$/;
+const SURE_HOST_KEY = /(?:host|hostname|addr|address)$/;
 /** A variable may have any other name, as in `REDIS=redis`. */
 const OTHER_KEY =
   /(?:user|password|passwd|pass|pwd|name|database|\w db|driver|type|connection|dialect|engine|vendor|client|provider|protocol|scheme|schema|profiles?|active|env|environment|mode|role|topic|queue|bucket|index|namespace|group|id|prefix|path|dir|image|key|token|secret|app|realm|tag|label)$/;
@@ -57,7 +67,9 @@ export function listSettingHosts(key: string, value: string): HostMention[] {
   if (INCOMING_KEY.test(words)) return [];
   const mayBeHost = isHostKey(key) || !OTHER_KEY.test(words);
   const items = mayBeHost ? value.trim().split(/ *, */) : [];
-  const whole = items.flatMap((item) => toMention(ONLY_HOST.exec(item), key));
+  const whole = items.flatMap((item) =>
+    toMention(ONLY_HOST.exec(item), key, SURE_HOST_KEY.test(words) || /:\d{2,}$/.test(item)),
+  );
   return [...whole, ...listTextHosts(value).map((mention) => ({ ...mention, key }))];
 }
 
@@ -65,7 +77,7 @@ export function listSettingHosts(key: string, value: string): HostMention[] {
 export function listTextHosts(text: string): HostMention[] {
   return removeComments(text)
     .split('\n')
-    .flatMap((line) => {
+    .flatMap((line): HostMention[] => {
       const key = /^[\s"'-]*([\w.-]+)/.exec(line)?.[1] ?? '';
       if (INCOMING_KEY.test(toWords(key))) return [];
       const assignments = [...line.matchAll(ASSIGNMENT)].filter(({ groups }) =>
@@ -76,7 +88,13 @@ export function listTextHosts(text: string): HostMention[] {
         host: (groups?.name ?? '').toLowerCase().replaceAll('_', '-'),
         key,
       }));
-      return [...[...addresses, ...assignments].flatMap((it) => toMention(it, key)), ...variables];
+      const aliases = [...line.matchAll(UPSTREAM)].flatMap((it) => toMention(it, key));
+      return [
+        ...aliases.map((it) => ({ ...it, isAlias: true })),
+        ...[...line.matchAll(URL_HOST)].flatMap((it) => toMention(it, key, true)),
+        ...[...addresses, ...assignments].flatMap((it) => toMention(it, key)),
+        ...variables,
+      ];
     });
 }
 
@@ -86,10 +104,14 @@ function isHostKey(key: string): boolean {
   return words.endsWith('pass') ? /^(?:proxy|grpc|\w+gi) pass$/.test(words) : HOST_KEY.test(words);
 }
 
-function toMention(match: RegExpMatchArray | null, key: string): HostMention[] {
+function toMention(
+  match: RegExpMatchArray | null,
+  key: string,
+  isSurelyHost = false,
+): HostMention[] {
   const { host, port } = match?.groups ?? {};
   if (host === undefined) return [];
-  return [{ host: host.toLowerCase(), port: port ? Number(port) : undefined, key }];
+  return [{ host: host.toLowerCase(), port: port ? Number(port) : undefined, key, isSurelyHost }];
 }
 
 /** Knows the comments of shells, YAML, nginx, INI files, SQL, JavaScript and XML. */

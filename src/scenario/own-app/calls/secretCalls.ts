@@ -14,6 +14,7 @@ import {
 } from '../readApp';
 import { getAppGraph } from './appGraph';
 import { type AppCall, findCalls, mergeCalls } from './findCalls';
+import { findMeantService } from './missingServices';
 
 /** `files` have the real values, and `app` was read from them. Every overlay is searched. */
 export function findSecretCalls(
@@ -29,12 +30,16 @@ export function findSecretCalls(
   });
 }
 
-/** Returns the calls in the manifests, and those from Secrets whose two ends the app still has. */
+/** Returns the calls in the manifests, and those from Secrets that still fit the app. */
 export function addSecretCalls(
   manifests: readonly Manifest[],
   secretCalls: readonly AppCall[] = [],
 ): AppCall[] {
-  const { workloads, services } = getAppGraph(manifests);
-  const possible = secretCalls.filter(({ from, to }) => workloads.has(from) && services.has(to));
+  const graph = getAppGraph(manifests);
+  const { workloads, services } = graph;
+  const possible = secretCalls.filter(
+    ({ from, to }) =>
+      workloads.has(from) && (services.has(to) || findMeantService(graph, to, from)),
+  );
   return mergeCalls(findCalls(manifests), possible);
 }

@@ -136,4 +136,6 @@ export interface DependencyCall {
   readonly retries: number;
   /** The request is served even if the call fails. */
   readonly isOptional: boolean;
+  /** In a workload's call: the pod's variable whose address replaces `host` and `port`. */
+  readonly variable?: string;
 }

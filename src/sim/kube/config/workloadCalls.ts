@@ -20,3 +20,12 @@ export function getCalledService(host: string, caller: string): string {
     /^([^.]+)(?:\.([^.]+)\.svc(?:\..*)?)?$/.exec(host) ?? [];
   return name === undefined ? '' : `${namespace}/${name}`;
 }
+
+const ADDRESS =
+  /^(?:[\w+:]+\/\/(?:[^/]*@)?)?([a-z0-9][a-z0-9.-]{0,252})(?::(\d{1,5}))?(?:[/?].*)?$/;
+
+/** Reads a variable's value that is one URL, `HOST:PORT` or host. Returns null for any other. */
+export function parseAddress(value: string): { host: string; port: number | undefined } | null {
+  const [, host, port] = ADDRESS.exec(value) ?? [];
+  return host === undefined ? null : { host, port: port ? Number(port) : undefined };
+}

@@ -61,6 +61,8 @@ export interface FailedCall extends Attempt {
   readonly host: string;
   /** The key of the pod's workload, if the call is one of the scenario's `cluster.calls`. */
   readonly workload?: string;
+  /** Set with `workload`. */
+  readonly port?: number;
 }
 
 /** A steady stream of requests. Only samples are simulated, and each sample carries this rate. */

@@ -225,7 +225,7 @@ export interface TrafficView extends TrafficState {
   readonly kind: 'traffic';
   /** By the key of each Service that has a load. */
   readonly statuses: Readonly<Record<string, UsersStatus>>;
-  /** The scenario's `cluster.calls`. */
+  /** The scenario's `cluster.calls`, as the newest pods make them. */
   readonly calls?: WorkloadCalls;
   readonly id: string;
   readonly name: string;

@@ -12,7 +12,7 @@ import {
 } from '../../kube/config/spec';
 import type { ComponentModule } from '../../kube/contract/contract';
 import { coreDnsComponent, type DnsState } from '../dial/coredns/server';
-import { readKubeSpec } from '../dial/origin';
+import { readCurrentCalls } from '../host/currentCalls';
 import { EMPTY_CACHE } from '../host/serviceCache';
 import {
   DNS_ID_PREFIX,
@@ -61,8 +61,8 @@ export const kubeProxy: ComponentModule = {
     const statuses = Object.fromEntries(
       Object.keys(state.loads).map((key) => [key, readUsersStatus(world.entities, key)]),
     );
-    const calls = readKubeSpec(world.entities)?.kubelets[0]?.calls;
     const cached = viewCache.get(state);
+    const calls = cached ? cached.calls : readCurrentCalls(world.entities);
     const view: TrafficView =
       cached && isSameJson(cached.statuses, statuses)
         ? cached

@@ -9,6 +9,7 @@ import { extend } from '../../base/kernel/update';
 import type { Attempt, Flow, PodRequest, PodResponse } from '../../kube/contract/podMessages';
 import { findPayingContainer } from '../dial/charges';
 import { getDialWorld } from '../dial/origin';
+import { listPodCalls } from '../host/currentCalls';
 import type { KubeletContext } from '../host/kubeletContext';
 import type { RuntimeContainer, RuntimePod } from '../host/kubeletTypes';
 import { isListening, listReceivers } from '../host/podNetwork';
@@ -16,7 +17,7 @@ import type { PodRequest as IncomingRequest } from '../host/runtime/contract';
 import { advanceWork, getLostShare, getResponseTime, withRequests } from '../host/serving/demand';
 import { servePodRequest } from './runtime/podServer';
 import { changeWork } from './serving/changeWork';
-import { callDependencies, listWorkloadCalls } from './serving/dependencies';
+import { callDependencies } from './serving/dependencies';
 import { getAvailableMilliCpu } from './usage';
 
 type Answer = Pick<PodResponse, 'reply' | 'delay' | 'failure' | 'failedCall'>;
@@ -90,7 +91,7 @@ export function answerRequest(
 /** Returns a container of the pod if its workload makes calls. */
 function findCaller({ state }: KubeletContext, pod: RuntimePod): RuntimeContainer | undefined {
   const container = pod.containers.at(-1);
-  return container && listWorkloadCalls(state, container).length > 0 ? container : undefined;
+  return container && listPodCalls(state, container).length > 0 ? container : undefined;
 }
 
 /**

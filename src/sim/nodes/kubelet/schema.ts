@@ -51,28 +51,32 @@ const HOST_HELP =
 const hostName = v.pipe(v.string(HOST_HELP), v.regex(/^[a-z0-9][a-z0-9.-]{0,252}$/, HOST_HELP));
 const MAX_CALLS = 5;
 
+const callFields = {
+  host: hostName,
+  port: v.optional(integer(1, 65_535)),
+  retries: v.optional(integer(0, 3)),
+  optional: v.optional(v.boolean('write true or false')),
+};
+const workloadCallFields = v.strictObject({ ...callFields, variable: v.optional(text) });
+
+function toCall(call: string | InferOutput<typeof workloadCallFields>): DependencyCall {
+  const {
+    host,
+    port = 80,
+    retries = 0,
+    optional = false,
+    variable,
+  } = typeof call === 'string' ? { host: call } : call;
+  return { host, port, retries, isOptional: optional, ...(variable && { variable }) };
+}
+
 const dependencyCall = v.pipe(
-  v.union(
-    [
-      hostName,
-      v.strictObject({
-        host: hostName,
-        port: v.optional(integer(1, 65_535)),
-        retries: v.optional(integer(0, 3)),
-        optional: v.optional(v.boolean('write true or false')),
-      }),
-    ],
-    HOST_HELP,
-  ),
-  v.transform((call): DependencyCall => {
-    const {
-      host,
-      port = 80,
-      retries = 0,
-      optional = false,
-    } = typeof call === 'string' ? { host: call } : call;
-    return { host, port, retries, isOptional: optional };
-  }),
+  v.union([hostName, v.strictObject(callFields)], HOST_HELP),
+  v.transform((call) => toCall(call)),
+);
+const workloadCall = v.pipe(
+  v.union([hostName, workloadCallFields], HOST_HELP),
+  v.transform(toCall),
 );
 
 const requestCost = v.pipe(
@@ -207,7 +211,7 @@ const CALLER_HELP = 'write a workload such as web, or with its namespace as shop
 export const workloadCalls = v.pipe(
   v.record(
     v.pipe(v.string(), v.regex(/^([a-z0-9-]+\/)?[a-z0-9][a-z0-9.-]*$/, CALLER_HELP)),
-    v.array(dependencyCall, 'write a list such as [prices, { host: db, port: 5432 }]'),
+    v.array(workloadCall, 'write a list such as [prices, { host: db, port: 5432 }]'),
   ),
   v.transform(
     (calls): WorkloadCalls =>

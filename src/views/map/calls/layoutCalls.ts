@@ -23,7 +23,7 @@ const TAG_PADDING = 7;
 const ROW_HEIGHT = 24;
 const MAX_ROWS = 3;
 const MARGIN = 12;
-const GAPS = { arrow: 24, sibling: 3, chain: 20 };
+const GAPS = { arrow: 24, sibling: 9, chain: 20 };
 /** The rest of the map keeps this height for one row, and the second for more. */
 const MIN_MAP_HEIGHT = 224;
 const ROOMY_MAP_HEIGHT = 290;
@@ -130,7 +130,9 @@ function layoutChain(
     const item = { id: call.id, entity: call.service, label: callTexts[lang].describe(call) };
     const target = createName(item, call.to, end + getGap(chain, call, i), call.isFailing);
     end = target.x + target.width;
-    return areSiblings(chain[i - 1], call) ? [target] : [arrow, target];
+    const comma = { id: `${call.id} comma`, text: ',', style: 'strong' };
+    const at = { x: target.x - GAPS.sibling + 1, y: y + TAG_HEIGHT / 2 + 3 };
+    return [areSiblings(chain[i - 1], call) ? createLabelMark(comma, at) : arrow, target];
   });
   return [caller, ...targets];
 }

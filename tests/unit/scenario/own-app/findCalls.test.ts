@@ -1,6 +1,7 @@
 /** Which Services an app's workloads are assumed to call. */
 
 import { describe, expect, test } from 'vitest';
+import { describeCalls } from '../../../../src/features/pages/home/own-app/calls/callReport';
 import {
   createAppScenario,
   getDefaultSettings,
@@ -50,13 +51,17 @@ test.each([
   ['URL', 'jdbc:mysql://db/set?x=1', 'db:80'],
   ['DSN', 'set:1234@tcp(db:81)/set', 'db:81'],
   ['CONNECTION', 'Server=db;Database=set;User=set', 'db:80'],
-  ['URL', 'http://db:9999', 'db:9999'],
+  ['URL', 'http://db:9999', 'db:80'],
+  ['URLS', 'http://db:9999,x', 'db:9999'],
   ['URL', 'http://$(DB_SERVICE_HOST)', 'db:80'],
   ['URL', 'http://far.other/x', 'other/far:80'],
   ['SEEDS', 'set-0.set:7000,set-1.set:7000', 'set:80'],
   ['OTEL_EXPORTER_OTLP_ENDPOINT', 'http://stats', 'stats:80?'],
   ['METRICS', 'stats:8125', ''],
-  ['URL', 'http://far', ''],
+  ['URL', 'http://far', 'far:80'],
+  ['URL', 'http://statss', 'statss:80'],
+  ['URL', 'http://elsewhere', ''],
+  ['EVENT_SOURCE', 'far', ''],
   ['URL', 'http://db.example.com/db', ''],
   ['URL', 'http://web', ''],
   ['DB_HOST', 'outside', ''],
@@ -95,6 +100,7 @@ describe('a ConfigMap or Secret', () => {
     ['store:\n  host: db\n  name: set\n  pass: set', 'db:80'],
     ['{ "dbHost": "db", "name": "set" }', 'db:80'],
     ['# host: db\n; host = db\n// http://db\n/* http://db\n*/ <!-- db:80 -->', ''],
+    ['upstream far {\n  server db;\n}\nproxy_pass http://far;', 'db:80'],
     ['<p>This db is a set.</p>', ''],
   ])('with the file %j', (text, expected) => {
     expect(mount(text)).toBe(expected);
@@ -178,4 +184,18 @@ test('a mention with a port decides over a bare name', () => {
 test('a Service that shares only one label with a workload is not its own', () => {
   const other = service('canary', { selector: { app: 'web', track: 'canary' } });
   expect(find({ args: ['--url=http://canary'] }, {}, other)).toEqual(['canary:80']);
+});
+
+test('a name that Kustomize has not prefixed is a problem, and an unknown one a note', () => {
+  const env = ['api:8080', 'smtp', 'localhost'].map((value, i) => ({ name: `${i}_HOST`, value }));
+  const manifests = [deployment('web', { env }), service('dev-api')];
+  expect(describeCalls(manifests, findCalls(manifests), 'en')).toEqual({
+    problems: [
+      {
+        text: 'web calls api, but the namespace default has no such Service.',
+        fix: expect.stringContaining('Write dev-api'),
+      },
+    ],
+    notes: [{ text: expect.stringMatching(/answer: smtp$/) }],
+  });
 });

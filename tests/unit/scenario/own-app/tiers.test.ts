@@ -100,7 +100,7 @@ test('a lost node fails the calls to its pod, before and after it is noticed', (
 });
 
 test.each([
-  ['db:81', [], 'shop calls db on a port that this Service lacks'],
+  ['db:81', [], 'shop calls db on port 81, which that Service lacks'],
   ['db', [[25, { do: 'delete', object: 'service/db' }]], 'because that Service does not exist'],
 ])('a call to %s after %j says why it fails', (host, touches, words) => {
   const { sentences } = play(touches, 40, read(tier('shop', [host]), tier('db')));
@@ -167,5 +167,17 @@ spec: { scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: shop }, m
 
 test('a call that succeeds does not answer for one to another port of that Service', () => {
   const app = read(tier('shop', ['db', 'api']), tier('api', ['db:81']), tier('db'));
-  expect(play([], 25, app).sentences.at(-1)).toContain('api calls db on a port');
+  expect(play([], 25, app).sentences.at(-1)).toContain('api calls db on port 81');
+});
+
+test.each([
+  ['db:81', 'PEERS=http://db', 'served'],
+  ['db:81', 'PEERS-', 'served'],
+  ['db', 'PEERS=dv', 'allFail'],
+])('a call to %s follows kubectl set env %s', (host, change, verdict) => {
+  const command = `kubectl set env deployment/shop ${change}`;
+  const app = read(tier('shop', [host]), tier('db'));
+  const { users, sentences } = play([[25, { do: 'kubectl', command }]], 45, app);
+  expect(users).toBe(verdict);
+  expect(sentences.at(-1).includes('cannot reach dv')).toBe(verdict === 'allFail');
 });

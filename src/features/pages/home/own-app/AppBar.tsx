@@ -27,6 +27,7 @@ import type { DialogRequest } from './AppDialog';
 import { ArrivalDialog } from './ArrivalDialog';
 import { type AppFiles, addFiles, getApp, NO_FILES, withRealSecrets } from './appFiles';
 import { CallsButton } from './calls/CallsButton';
+import { describeCalls } from './calls/callReport';
 import { withKustomizeReport } from './kustomizeReport';
 import { OverlayField } from './OverlayField';
 import { createReport } from './report';
@@ -62,7 +63,15 @@ export function AppBar({ route, arrived, onArrivalHandled }: Props) {
   const foundCalls = useMemo(() => addSecretCalls(manifests, app.secretCalls), [manifests, app]);
   const applied = withAppliedObjects(getApp(app), manifests);
   const findings = createReport(applied, { refused: refused ?? [], gaps }, lang);
-  const report = withKustomizeReport(findings, getApp(app), lang);
+  const built = withKustomizeReport(findings, getApp(app), lang);
+  const aboutCalls = useMemo(
+    () => describeCalls(manifests, settings.calls ?? [], lang),
+    [manifests, settings, lang],
+  );
+  const report = {
+    problems: [...built.problems, ...aboutCalls.problems],
+    notes: [...built.notes, ...aboutCalls.notes],
+  };
 
   /** Runs the edited files. Keeps the settings that the user has changed, and recomputes the rest. */
   function runEdited(seen: OwnApp, edited: AppFiles & Pick<OwnApp, 'draft'>): void {

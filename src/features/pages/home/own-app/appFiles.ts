@@ -1,6 +1,7 @@
 /** Reads the files of a user's app, and keeps those that make its objects, without their credentials. */
 
 import { APP_LIMITS } from '../../../../scenario/own-app/appLimits';
+import { getAppGraph } from '../../../../scenario/own-app/calls/appGraph';
 import { type AppCall, mergeCalls } from '../../../../scenario/own-app/calls/findCalls';
 import { findSecretCalls } from '../../../../scenario/own-app/calls/secretCalls';
 import { keepFiles } from '../../../../scenario/own-app/keepFiles';
@@ -85,7 +86,10 @@ export function keepManifests(app: AppFiles, earlier?: AppFiles): AppFiles {
   const texts = new Map(app.files.map(({ name, text }) => [name, text]));
   const isMasked = kept.files.some(({ name, text }) => texts.get(name) !== text);
   const found = isMasked ? findSecretCalls(app.files, getApp(kept), kept) : [];
-  const secretCalls = mergeCalls(earlier?.secretCalls ?? [], found);
+  // A Secret that was typed again replaces a call to a Service that does not exist.
+  const exists = ({ to }: AppCall) => getAppGraph(listManifests(getApp(kept))).services.has(to);
+  const remaining = earlier?.secretCalls?.filter((call) => found.length === 0 || exists(call));
+  const secretCalls = mergeCalls(remaining ?? [], found);
   return secretCalls.length > 0 ? { ...kept, secretCalls } : kept;
 }
 

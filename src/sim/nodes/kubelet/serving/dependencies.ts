@@ -13,9 +13,10 @@ import { charge, findOverload, findPayer, listServiceTargets } from '../../dial/
 import { dial } from '../../dial/dial';
 import { getRules } from '../../dial/origin';
 import type { DialWorld, Origin } from '../../dial/types';
+import { listPodCalls } from '../../host/currentCalls';
 import { findHost } from '../../host/hostLookup';
 import type { KubeletEnvironment } from '../../host/kubeletContext';
-import type { KubeletState, RuntimeContainer, RuntimePod } from '../../host/kubeletTypes';
+import type { RuntimeContainer, RuntimePod } from '../../host/kubeletTypes';
 import { listReceivers } from '../../host/podNetwork';
 import { buildResolverConfig } from '../../host/resolverConfig';
 import { servePodRequest } from '../runtime/podServer';
@@ -77,7 +78,7 @@ export function callDependencies(
   const { outcomes, world } = ctx;
   const host = findHost(world.entities, caller.node);
   if (outcomes === undefined || host === undefined) return undefined;
-  for (const [index, call] of listWorkloadCalls(host, container).entries()) {
+  for (const [index, call] of listPodCalls(host, container).entries()) {
     const key = `${pod.namespace} ${call.host}:${call.port}`;
     if (!outcomes.has(key)) {
       outcomes.set(key, null);
@@ -85,16 +86,10 @@ export function callDependencies(
     }
     const failed = outcomes.get(key);
     const workload = getWorkloadKey(container.instance.snapshot.pod);
-    if (failed && !call.isOptional) return { ...failed, pod: podKey, host: call.host, workload };
+    if (failed && !call.isOptional)
+      return { ...failed, pod: podKey, host: call.host, port: call.port, workload };
   }
   return undefined;
-}
-
-export function listWorkloadCalls(
-  { spec: { calls } }: KubeletState,
-  { instance }: RuntimeContainer,
-): readonly DependencyCall[] {
-  return calls?.[getWorkloadKey(instance.snapshot.pod)] ?? [];
 }
 
 /** Makes one attempt at a call. Returns the details if it fails, or null if it succeeds. */

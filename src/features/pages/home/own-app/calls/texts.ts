@@ -1,4 +1,4 @@
-/** English and Korean texts of the dialog about an app's calls. */
+/** English and Korean texts about an app's calls. */
 
 import { useOrreryState } from '../../../../../hooks/useOrrery';
 
@@ -13,6 +13,11 @@ const en = {
   workload: 'Workload',
   service: 'Service',
   add: 'Add call',
+  noSuchService: (from: string, name: string, namespace: string) =>
+    `${from} calls ${name}, but the namespace ${namespace} has no such Service.`,
+  meant: (host: string) => `Write ${host} if you mean that one, or remove the call under Calls.`,
+  outside: (names: string) =>
+    `No file has these Services that your pods name, so they are taken to run elsewhere and answer: ${names}`,
 };
 
 const ko: typeof en = {
@@ -26,8 +31,15 @@ const ko: typeof en = {
   workload: '워크로드',
   service: '서비스',
   add: '호출 추가',
+  noSuchService: (from, name, namespace) =>
+    `${from}에서 ${name} 서비스를 호출하지만, ${namespace} 네임스페이스에는 그런 서비스가 없어요.`,
+  meant: (host) => `${host} 서비스를 뜻한다면 그렇게 적고, 아니면 ‘호출’에서 이 호출을 빼 주세요.`,
+  outside: (names) =>
+    `파드에 적힌 다음 서비스는 파일에 없어서, 다른 곳에서 실행 중이고 응답한다고 가정해요: ${names}`,
 };
 
+export const CALL_TEXTS = { en, ko } as const;
+
 export function useCallTexts(): typeof en {
-  return { en, ko }[useOrreryState(({ view }) => view.lang)];
+  return CALL_TEXTS[useOrreryState(({ view }) => view.lang)];
 }
