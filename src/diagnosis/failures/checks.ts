@@ -121,7 +121,8 @@ function planWrite({ status: { world } }: Survey, at: Micros): RunnableCheck {
 }
 
 /** The pod has no controller and asks for little, so that only the outage decides. */
-function planNewPod({ status: { world } }: Survey): RunnableCheck {
+function planNewPod({ status: { world } }: Survey, _at: Micros, down: Down): ReturnType<Planner> {
+  if (down.nodes.length > 0) return { missing: 'chance' };
   const name = findFreeName(world, 'pods', 'solo');
   const resources = { requests: { cpu: '10m', memory: '16Mi' } };
   const spec = { containers: [{ name: 'nginx', image: 'nginx', resources }] };
@@ -145,19 +146,19 @@ function planScale(
 ): ReturnType<Planner> {
   const scalable = workloads.filter(({ kind }) => kind === 'Deployment' || kind === 'StatefulSet');
   if (scalable.length === 0) return { missing: 'workload' };
+  if (down.nodes.length > 0) return { missing: 'chance' };
   const others = scalable.filter((it) => it !== down.workload);
   const complete = others.filter(({ pods, replicas }) => pods.length === replicas);
   const workload = complete.find((it) => hasAnyPod(it, calledPods)) ?? complete[0] ?? others[0];
   if (workload === undefined) return { missing: 'other' };
   const { name, namespace, object } = workload;
   const replicas = workload.replicas + 1;
-  const lostCount = workload.pods.filter((pod) => isOnAny(down.nodes, pod)).length;
   return {
     actions: [{ do: 'scale', object, namespace, selector: '', first: null, replicas }],
     subject: name,
     shownBy: `${object}${formatNamespace(namespace)}`,
     limitSeconds: LIMIT_SECONDS,
-    judge: (later) => countPods(listWorkloads(later), workload) >= replicas - lostCount || null,
+    judge: (later) => countPods(listWorkloads(later), workload) >= replicas || null,
   };
 }
 

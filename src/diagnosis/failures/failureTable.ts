@@ -31,7 +31,7 @@ const EXTRA_SECONDS = { managed: 60, machines: 140 };
 /** A smaller difference may be chance. */
 const MIN_DELAY_SECONDS = 5;
 /** These checks choose a pod, a workload or a node, which a column of the app may have stopped. */
-const REPLANNED_CHECKS = ['restart', 'scale', 'lost-node'] as const;
+const REPLANNED_CHECKS = ['restart', 'new-pod', 'scale', 'lost-node'] as const;
 /** A StatefulSet stops its pods one by one, and each may use its whole grace period. */
 const MAX_STOP_SECONDS = 600;
 /** Once a workload has stopped, other pods behind its Service have this long to take over. */
@@ -101,7 +101,7 @@ export class FailureTable {
       return toResult(await this.run(actions, check, usual.seconds + this.extraSeconds), usual);
     const stoppedAfter = await this.findStopTime(column, appColumn);
     if (stoppedAfter === null) return { kind: 'notStopped' };
-    // A pod on a lost node, or one that the scheduler sends there, is replaced only after minutes.
+    // A pod on a lost node is replaced only after minutes.
     const losesNodes = appColumn.down.nodes.length > 0;
     if (cell.check !== 'users') {
       const limit = losesNodes ? LOST_NODE_LIMIT_SECONDS : check.limitSeconds;

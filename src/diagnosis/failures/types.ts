@@ -70,6 +70,8 @@ export interface MissingCheck {
     | 'deployment'
     | 'secondNode'
     | 'cloud'
+    /** The scheduler may or may not send the new pod to a node that has just lost power. */
+    | 'chance'
     /** All that the check could be tried on is down. */
     | 'other';
 }

@@ -70,6 +70,7 @@ const en = {
     deployment: 'No Deployment has a running pod.',
     secondNode: 'There is only one worker node.',
     cloud: 'The cluster has no cloud provider.',
+    chance: 'That is chance: the scheduler may still pick a lost node until it is NotReady.',
     other: 'Nothing else is left to try this on.',
   } satisfies Record<MissingCheck['missing'], string>,
   down: (name: string, stopped: number, total: number) =>
@@ -158,6 +159,8 @@ const ko: typeof en = {
     deployment: '파드가 실행 중인 디플로이먼트가 없어요.',
     secondNode: '워커 노드가 하나뿐이에요.',
     cloud: '클라우드 제공자가 없는 클러스터예요.',
+    chance:
+      '운에 달렸어요. 꺼진 노드가 NotReady가 될 때까지는 스케줄러가 그 노드를 고를 수 있어요.',
     other: '시도해 볼 다른 대상이 없어요.',
   },
   down: (name, stopped, total) =>

@@ -179,7 +179,9 @@ describe('the shop', () => {
       });
   });
 
-  test('does not wait for a lost node’s pod when it is scaled up', async () => {
-    expect(await readRow(table, 'scale', ['node_node-a'])).toBe('yes');
+  test.each(['new-pod', 'scale'])('does not pass off chance as a node’s answer to %s', (check) => {
+    expect(getPlannedCheck(table.plan, { column: 'node_node-a', check })).toEqual({
+      missing: 'chance',
+    });
   });
 });
