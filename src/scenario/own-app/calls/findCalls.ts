@@ -92,7 +92,8 @@ function toCall(graph: AppGraph, workload: AppWorkload, mention: HostMention): A
     (to === '' ? undefined : graph.services.get(findMeantService(graph, to, from) ?? ''));
   const port = meant && canCall(workload, meant) ? choosePort(meant, mention) : undefined;
   if (meant === undefined || port === undefined) return undefined;
-  const call = { from, to, port, isOptional: TELEMETRY_KEY.test(`${mention.key} ${to}`) };
+  const isOptional = mention.isSpare === true || TELEMETRY_KEY.test(`${mention.key} ${to}`);
+  const call = { from, to, port, isOptional };
   const { host, variable } = mention;
   const followsVariable =
     variable !== undefined &&

@@ -13,6 +13,8 @@ export interface HostMention {
   readonly isSurelyHost?: boolean;
   /** It is an nginx `upstream`, which stands for other hosts. */
   readonly isAlias?: true;
+  /** It is a `backup` or `down` server of such an upstream. */
+  readonly isSpare?: boolean;
   /** The variable whose whole value is this address, if a running pod can read that. */
   readonly variable?: string;
 }
@@ -51,7 +53,7 @@ const OTHER_KEY =
   /(?:user|password|passwd|pass|pwd|name|database|\w db|driver|type|connection|dialect|engine|vendor|client|provider|protocol|scheme|schema|profiles?|active|env|environment|mode|role|topic|queue|bucket|index|namespace|group|id|prefix|path|dir|image|key|token|secret|app|realm|tag|label)$/;
 /** These name the callers of a program, or its own address. */
 const INCOMING_KEY =
-  /\b(?:cors|origins?|allowed|trusted|redirect|callback|advertised?|listen|listeners|bind|no proxy|server name)\b/;
+  /\b(?:cors|origins?|allowed|trusted|redirect|callback|advertised?|listen|listeners|bind|no proxy|server name|(?:frontend|client|site|public|app base|app) url)\b/;
 
 function toWords(key: string): string {
   return key
@@ -88,14 +90,22 @@ export function listTextHosts(text: string): HostMention[] {
         host: (groups?.name ?? '').toLowerCase().replaceAll('_', '-'),
         key,
       }));
+      const spare = findSpareServer(line);
       const aliases = [...line.matchAll(UPSTREAM)].flatMap((it) => toMention(it, key));
       return [
         ...aliases.map((it) => ({ ...it, isAlias: true })),
         ...[...line.matchAll(URL_HOST)].flatMap((it) => toMention(it, key, true)),
-        ...[...addresses, ...assignments].flatMap((it) => toMention(it, key)),
+        ...[...addresses, ...assignments]
+          .flatMap((it) => toMention(it, key))
+          .map((it) => ({ ...it, isSpare: it.host === spare })),
         ...variables,
       ];
     });
+}
+
+function findSpareServer(line: string): string | undefined {
+  const [, server, options = ''] = /\bserver +([\w.-]+)([^;]{0,200})/.exec(line) ?? [];
+  return /\s(?:backup|down)\b/.test(options) ? server : undefined;
 }
 
 function isHostKey(key: string): boolean {

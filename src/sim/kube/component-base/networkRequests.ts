@@ -70,4 +70,9 @@ export type NetworkReply =
   /** Also the reply to `resolve` when no DNS server answers. */
   | { readonly kind: 'timeout' }
   /** The simulation cannot know the answer. The tool prints `Orrery: ` and the reason. */
-  | { readonly kind: 'unsimulated'; readonly reason: string };
+  | {
+      readonly kind: 'unsimulated';
+      readonly reason: string;
+      /** A web server has the request, and only its answer is unknown. Users count as served. */
+      readonly isWebServer?: true;
+    };

@@ -414,7 +414,10 @@ function finishRequest(
   ctx.effects.push({ kind: 'cancel', key: `request/${id}` });
   const status = reply.kind === 'response' ? reply.status : 0;
   const failure = laterFailure ?? confirmFailure(open, reply);
-  const reason = failedCall ? 'callFailed' : getReason(reply, failure);
+  const isAssumed =
+    open.record.source === 'load' && reply.kind === 'unsimulated' && reply.isWebServer;
+  const ownReason = isAssumed ? 'answered' : getReason(reply, failure);
+  const reason = failedCall ? 'callFailed' : ownReason;
   const outcome: RequestResult['outcome'] =
     reply.kind === 'refused' || reply.kind === 'timeout'
       ? reply.kind

@@ -61,6 +61,8 @@ test.each([
   ['URL', 'http://far', 'far:80'],
   ['URL', 'http://statss', 'statss:80'],
   ['URL', 'http://elsewhere', ''],
+  ['URL', 'http://db.cache.svc', ''],
+  ['FRONTEND_URL', 'http://db', ''],
   ['EVENT_SOURCE', 'far', ''],
   ['URL', 'http://db.example.com/db', ''],
   ['URL', 'http://web', ''],
@@ -101,6 +103,7 @@ describe('a ConfigMap or Secret', () => {
     ['{ "dbHost": "db", "name": "set" }', 'db:80'],
     ['# host: db\n; host = db\n// http://db\n/* http://db\n*/ <!-- db:80 -->', ''],
     ['upstream far {\n  server db;\n}\nproxy_pass http://far;', 'db:80'],
+    ['server db:80;\nserver stats:80 backup;', 'db:80,stats:80?'],
     ['<p>This db is a set.</p>', ''],
   ])('with the file %j', (text, expected) => {
     expect(mount(text)).toBe(expected);
@@ -198,4 +201,11 @@ test('a name that Kustomize has not prefixed is a problem, and an unknown one a 
     ],
     notes: [{ text: expect.stringMatching(/answer: smtp$/) }],
   });
+});
+
+test.each([
+  ['redis-svc', ['redis:80']],
+  ['redis-exporter', []],
+])('the host redis beside a Service %s', (name, calls) => {
+  expect(find({ env: [{ name: 'HOST', value: 'redis' }] }, {}, service(name))).toEqual(calls);
 });

@@ -181,3 +181,19 @@ test.each([
   expect(users).toBe(verdict);
   expect(sentences.at(-1).includes('cannot reach dv')).toBe(verdict === 'allFail');
 });
+
+test('an nginx that passes requests on serves its users while its upstream does', () => {
+  const config = `apiVersion: v1
+kind: ConfigMap
+metadata: { name: site }
+data: { default.conf: "server { listen 8080; location / { proxy_pass http://api; } }" }
+`;
+  const proxy = workload('shop', {
+    container: '          volumeMounts: [{ name: site, mountPath: /etc/nginx/conf.d }]\n',
+    pod: 'volumes: [{ name: site, configMap: { name: site } }]',
+  }).replace('example.com/shop:1', 'nginx:1.27');
+  const app = read([config, proxy, service('shop', 'NodePort')], tier('api'));
+  const { sentences } = play([[30, scale('api', 0)]], 45, app);
+  expect(sentences[0]).toContain('serves the users');
+  expect(sentences.at(-1)).toContain('shop cannot reach api');
+});

@@ -109,7 +109,8 @@ function serve(run: PodRun, request: PodRequest, at: Micros): NetworkReply {
   const answer = program.site
     ? answerFromSite(run, container, { server, site: program.site, port, http, from, source })
     : answerFromRoutes(program, http, at - server.since, values);
-  if (typeof answer === 'string') return { kind: 'unsimulated', reason: answer };
+  if (typeof answer === 'string')
+    return { kind: 'unsimulated', reason: answer, ...(program.site && { isWebServer: true }) };
   const { status, location } = answer;
   const statusValues = { status, statusText: STATUS_TEXTS[status] ?? 'Error' };
   const body =
