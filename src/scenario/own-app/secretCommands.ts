@@ -12,7 +12,7 @@ const COMMAND = new RegExp(String.raw`\b(?:create|patch)\s(?:${QUOTED}|[^'"\\;|&
 const SHELL_WORD = new RegExp(String.raw`(?:${QUOTED}|[^'"\\\s()])+`, 'gs');
 const WORD_PIECE = new RegExp(String.raw`${QUOTED}|\$\{?\w+\}?`, 'gs');
 const EXPANSION = new RegExp(String.raw`\\(["\\$\n])|${SUBSTITUTION}|\$\{\w+\}|\$\w+`, 'g');
-const CREATES_SECRET = /^create(?:\s.*)?\ssecret\s(?:.*\s)?(?:generic|docker-registry)\s/s;
+const CREATES_SECRET = /^create(?:\s.*)?\ssecrets?\s(?:.*\s)?(?:generic|docker-registry)\s/s;
 /** The flags of `kubectl patch` whose value may be the next word. */
 const FLAG_WITH_VALUE = /^(?:-[npo]|--(?:namespace|patch|type|output|context|field-manager))$/;
 const VALUE_FLAG = /^(--from-literal|--docker-password)(?:=(.*))?$/s;
@@ -21,8 +21,14 @@ const PATCH_FLAG = /^(--patch(?:=|$)|-p=?)(.*)/s;
 const EXPANDED = 'AAAA';
 const FIELD_NAME = /^[\w./$-]+$/;
 
+/** A shell variable on its way into a Secret, such as `export DB_PASSWORD=…`, if it is no substitution. */
+const PASSWORD_VARIABLE = new RegExp(
+  String.raw`((?:^|[;&\n])[ \t]*(?:export +)?(?:\w*_)?(?:PW|PASS|\w*PASSWORD|PASSWD)=)(?!"?\$)(?:${QUOTED}|[^'"\\\s;&|])+`,
+  'gi',
+);
+
 export function removeSecretLiterals(line: string): string {
-  return line.replace(COMMAND, (command) => {
+  return line.replace(PASSWORD_VARIABLE, `$1${MADE_UP_VALUE}`).replace(COMMAND, (command) => {
     if (CREATES_SECRET.test(command)) return makeUpFlagValues(command);
     return patchesSecret(command) ? makeUpPatches(command) : command;
   });

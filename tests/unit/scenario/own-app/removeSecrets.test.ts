@@ -195,3 +195,15 @@ test.each([
 
   expect(removeSecrets(`${comment}\n${secret}`).includes(comment)).toBe(stays);
 });
+
+test.each([
+  ["export PW='a b'; echo $PW", 'export PW=made-up; echo $PW'],
+  ['PGPASSWORD=abc psql', 'PGPASSWORD=made-up psql'],
+  [
+    'kubectl create secrets generic a --from-literal=b=c',
+    'kubectl create secrets generic a --from-literal=b=made-up',
+  ],
+  ['PW=$(cat file); BYPASS=1', 'PW=$(cat file); BYPASS=1'],
+])('the line %s is kept as %s', (line, kept) => {
+  expect(removeSecretLiterals(line)).toBe(kept);
+});
