@@ -120,6 +120,10 @@ const StoryExport = lazyComponent(() => import('../features/teaching/export/Stor
 const MomentQrCode = lazyComponent(() => import('../features/tools/share/MomentQrCode'), {
   Frame: DialogErrorFrame,
 });
+const ProgressDialog = lazyComponent(
+  () => import('../features/tools/progress-file/ProgressDialog'),
+  { Frame: DialogErrorFrame },
+);
 const OfflineDialog = lazyComponent(() => import('../features/tools/share/OfflineDialog'), {
   Frame: DialogErrorFrame,
 });
@@ -267,6 +271,7 @@ function Dialogs() {
     ({ view, place }) =>
       (view.talk ?? getWhatIf({ place }) ?? view.presenting ?? view.classroom) !== null,
   );
+  const progressOpen = useOrreryState(({ view }) => view.progressOpen);
   const findOpen = useOrreryState(({ view }) => view.findOpen);
   const hasUnstoredKeys = useStore(unstoredKeysStore, (keys) => Object.keys(keys).length > 0);
   const hasCopies = useSyncExternalStore(subscribeToStorage, hasNewCopies);
@@ -283,6 +288,7 @@ function Dialogs() {
       {shareOpen && hasRun && <ShareDialog parts={SHARE_PARTS} />}
       {qrOpen && (hasRun || isInTalk) && <MomentQrCode />}
       {offlineOpen && <OfflineDialog />}
+      {progressOpen && <ProgressDialog />}
       {findOpen && <FindDialog />}
       {presenting !== null && <PresentationMode />}
       {hasClicker && <Clicker />}

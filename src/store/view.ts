@@ -67,6 +67,8 @@ export interface View {
   readonly shareOpen: boolean | 'svg' | 'csv' | 'jsonl' | 'print' | 'film' | 'yaml';
   /** Whether the offline and classroom file dialog is open. */
   readonly offlineOpen: boolean;
+  /** Whether the dialog that exports and imports progress is open. */
+  readonly progressOpen: boolean;
   /** Whether the Find dialog is open. `lesson` opens it with the goal from the lesson's summary. */
   readonly findOpen: boolean | 'lesson';
   /** The id of the scenario in which the last search was started. */
@@ -182,6 +184,7 @@ export const DIALOGS_CLOSED = {
   paletteOpen: false,
   shareOpen: false,
   offlineOpen: false,
+  progressOpen: false,
   findOpen: false,
   qrOpen: false,
   incoming: null,
@@ -238,6 +241,7 @@ export const DEFAULT_VIEW: View = {
   paletteOpen: false,
   shareOpen: false,
   offlineOpen: false,
+  progressOpen: false,
   findOpen: false,
   hasNewVersion: false,
   incoming: null,

@@ -38,10 +38,7 @@ export default function OpenDialog({ incoming }: { readonly incoming: IncomingIn
   const handler = mayBeGuide ? null : findOtherHandler(store, incoming);
   useEffect(() => handler?.(store, incoming), [handler, store, incoming]);
   if (handler !== null) return null;
-  if (isProgressText(incoming.text))
-    return (
-      <ProgressDialog incoming={incoming} onClose={() => changeView(store, { incoming: null })} />
-    );
+  if (isProgressText(incoming.text)) return <ProgressDialog incoming={incoming} />;
   return (
     <Modal
       className="open-dialog"

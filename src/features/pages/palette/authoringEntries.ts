@@ -47,7 +47,7 @@ const CLASSROOM_FILE_ENTRY: PaletteEntry = {
   id: 'classroom-file',
   group: 'commands',
   title: { en: 'Download for classroom…', ko: '수업용 파일 내려받기…' },
-  keywords: 'offline install html usb no network 오프라인 설치 교실 다운로드',
+  keywords: 'use offline or install html usb no network 오프라인으로 쓰기 설치 교실 다운로드',
   run: ({ store }) => changeView(store, { offlineOpen: true }),
 };
 

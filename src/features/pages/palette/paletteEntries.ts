@@ -46,6 +46,7 @@ import {
   getScenarioEntries,
   getStatechartEntries,
 } from './courseEntries';
+import { FEATURE_ENTRIES } from './featureEntries';
 import { listObjectEntries } from './objectEntries';
 import { type PaletteEntry, searchEntries } from './paletteEntry';
 import { type ExampleQuery, paletteTexts } from './paletteTexts';
@@ -64,6 +65,7 @@ export function buildPaletteEntries(
   const scenarios = getScenarioEntries(catalog, digests, current);
   const tools = [
     ...(place.page === 'pending' ? [] : [PENDING_ENTRY]),
+    ...FEATURE_ENTRIES,
     ...getAuthoringEntries(state),
     ...getBoardEntries(state, catalog),
     ...getFeaturedEntries(catalog),
@@ -509,7 +511,7 @@ function getViewEntries({ view, run }: State): PaletteEntry[] {
   const openFileEntry: PaletteEntry = {
     id: 'open',
     group: 'commands',
-    title: { en: 'Open file…', ko: '파일 열기…' },
+    title: { en: 'Open a file…', ko: '파일 열기…' },
     keywords: 'scenario yaml link paste 시나리오 링크 붙여 넣기',
     run: ({ store }) => changeView(store, { incoming: { name: '', text: '' } }),
   };

@@ -1,9 +1,8 @@
 import '../../activities/labs/labList.css';
-import { useState } from 'react';
-import { lazyComponent } from '../../../hooks/lazyModule';
-import { useOrreryState } from '../../../hooks/useOrrery';
+import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import type { LabEntry } from '../../../scenario/format/labTypes';
 import { INSTRUCTORS_PAGE } from '../../../store/appLocation';
+import { changeView } from '../../../store/store';
 import { GuideList } from '../../activities/guides/GuideList';
 import { useLabTexts } from '../../activities/labs/labTexts';
 import { STATUS_MARKS, StatusMark } from '../../activities/labs/StatusMark';
@@ -11,8 +10,6 @@ import { COURSE_LABS, LAB_CHAPTERS } from '../../session/catalog/labCourse';
 import { GUIDE_ENTRIES } from '../../session/catalog/shippedLabs';
 import { getLabStatus, type LabStatus } from '../../session/saved-work/labWork';
 import { useAllWork } from '../../session/saved-work/savedWork';
-
-const ProgressDialog = lazyComponent(() => import('../../tools/progress-file/ProgressDialog'));
 
 const ON_CALL_LABS = COURSE_LABS.filter(({ isOnCall }) => isOnCall);
 /** The on-call labs have a group of their own. */
@@ -24,8 +21,8 @@ const LISTED_CHAPTERS = LAB_CHAPTERS.map((entry) => ({
 /** The shipped labs by chapter, with the student's progress. */
 export function LabList() {
   const texts = useLabTexts();
+  const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
-  const [isProgressOpen, setProgressOpen] = useState(false);
   const allWork = useAllWork();
   const getStatus = ({ id }: LabEntry) => getLabStatus(allWork, id);
   const countSolved = (labs: readonly LabEntry[]) =>
@@ -92,11 +89,14 @@ export function LabList() {
         <a href={INSTRUCTORS_PAGE.link}>
           <b>{INSTRUCTORS_PAGE.title[lang]}</b> {texts.instructorsIs}
         </a>
-        <button type="button" aria-haspopup="dialog" onClick={() => setProgressOpen(true)}>
+        <button
+          type="button"
+          aria-haspopup="dialog"
+          onClick={() => changeView(store, { progressOpen: true })}
+        >
           <b>{texts.progress}</b> {texts.progressIs}
         </button>
       </footer>
-      {isProgressOpen && <ProgressDialog onClose={() => setProgressOpen(false)} />}
     </>
   );
 }

@@ -4,7 +4,6 @@ import { getOtherLang } from '../../../i18n/text';
 import '../../../styles/actions.css';
 import { type PropsWithChildren, type ReactNode, useState } from 'react';
 import { Menu } from '../../../components/Menu';
-import { lazyComponent } from '../../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { ORRERY_VERSION } from '../../../protocols/orreryReleases';
 import { FIND_DIALOG } from '../../../store/appLocation';
@@ -12,8 +11,6 @@ import { changeView } from '../../../store/store';
 import { THEMES } from '../../../store/view';
 import { useLicenses } from '../../session/licenses/useLicenses';
 import { usePageMenuTexts } from './texts';
-
-const ProgressDialog = lazyComponent(() => import('../../tools/progress-file/ProgressDialog'));
 
 /** The language switch and the More menu, which begins with `children`. `menu` replaces it. */
 export function HeaderActions({
@@ -47,11 +44,10 @@ function MoreMenu({ children }: PropsWithChildren) {
   const lang = useOrreryState(({ view }) => view.lang);
   const label = texts.label;
   const licenses = useLicenses();
-  const [isProgressOpen, setProgressOpen] = useState(false);
   const dialogs: readonly (readonly [title: string, open: () => void])[] = [
     [texts.keys, () => changeView(store, { keysOpen: true })],
     [texts.open, () => changeView(store, { incoming: { name: '', text: '' } })],
-    [texts.progress, () => setProgressOpen(true)],
+    [texts.progress, () => changeView(store, { progressOpen: true })],
     [`${FIND_DIALOG.title[lang]}…`, () => changeView(store, { findOpen: true })],
     [texts.classroom, () => changeView(store, { offlineOpen: true })],
     [licenses.title, licenses.open],
@@ -101,7 +97,6 @@ function MoreMenu({ children }: PropsWithChildren) {
         <p className="hint-text">Orrery {ORRERY_VERSION}</p>
       </Menu>
       {licenses.dialog}
-      {isProgressOpen && <ProgressDialog onClose={() => setProgressOpen(false)} />}
     </>
   );
 }

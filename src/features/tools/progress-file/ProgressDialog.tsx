@@ -8,6 +8,7 @@ import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import type { LocalizedText } from '../../../i18n/text';
 import { adoptLessonProgress, readProgress } from '../../../store/lessonProgress';
 import { listCopies } from '../../../store/storage/copies';
+import { changeView } from '../../../store/store';
 import type { IncomingInput } from '../../../store/view';
 import { isPictureStop } from '../../session/catalog/coursePath';
 import { readIncomingFile } from '../../session/files/incomingFile';
@@ -26,7 +27,6 @@ import { formatProgressFile, mergeProgress, parseProgressFile } from './progress
 interface Props {
   /** A dropped or opened progress file, which is imported immediately. */
   readonly incoming?: IncomingInput;
-  readonly onClose: () => void;
 }
 
 type Outcome =
@@ -39,7 +39,7 @@ type Outcome =
   | { readonly name: string; readonly problem: LocalizedText };
 
 /** Exports the progress in lessons and labs to a file, and merges such a file into it. */
-export default function ProgressDialog({ incoming, onClose }: Props) {
+export default function ProgressDialog({ incoming }: Props) {
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const labels = progressTexts[lang];
@@ -59,6 +59,8 @@ export default function ProgressDialog({ incoming, onClose }: Props) {
   const solvedLabs = countLabs(labs.filter(({ isSolved }) => isSolved));
   const [outcome, setOutcome] = useState<Outcome | null>(null);
   const { missed, answeredAt, scores } = useTestHistory();
+  // Swedish writes a date as 2027-01-31, and this one is the user's own.
+  const today = new Date().toLocaleDateString('sv');
   function importFile({ name, text }: IncomingInput) {
     const parsed = parseProgressFile(text);
     if ('problem' in parsed) return setOutcome({ name, problem: parsed.problem });
@@ -76,7 +78,11 @@ export default function ProgressDialog({ incoming, onClose }: Props) {
   const onIncoming = useEffectEvent(importFile);
   useEffect(() => incoming && onIncoming(incoming), [incoming]);
   return (
-    <Modal className="open-dialog progress-dialog" labelledBy="progress-title" onClose={onClose}>
+    <Modal
+      className="open-dialog progress-dialog"
+      labelledBy="progress-title"
+      onClose={() => changeView(store, { incoming: null, progressOpen: false })}
+    >
       {(close) => (
         <>
           <header className="open-dialog-head">
@@ -101,7 +107,7 @@ export default function ProgressDialog({ incoming, onClose }: Props) {
               }
               onClick={() =>
                 saveFile(
-                  `orrery-progress-${new Date().toISOString().slice(0, 10)}.json`,
+                  `orrery-progress-${today}.json`,
                   formatProgressFile(
                     progress,
                     labs,
