@@ -72,6 +72,8 @@ test('each kind of what-if in a demonstration leads back to its step', async ({
 }) => {
   await reduceMotion(page);
   await open(page, '#/s/playground?lang=en');
+  // The test resizes the window, which Chromium refuses in full screen.
+  await page.evaluate(() => Reflect.deleteProperty(Element.prototype, 'requestFullscreen'));
   for (const command of COMMANDS) await enterLine(page, command);
   await expect(getEntries(page).last()).toContainText('Ready');
   await presentDraft(page);
