@@ -31,7 +31,7 @@ export function keepAppObjects(
   written: readonly Manifest[],
 ): Manifest[] {
   const isInSystem = (manifest: Manifest) => SYSTEM_NAMESPACE.test(getHome(manifest) ?? '');
-  // Whoever exports nothing but an add-on wants to see that.
+  // System namespaces are kept if the export has nothing else.
   const hasOthers = exported.some((it) => getHome(it) !== undefined && !isInSystem(it));
   const candidates = exported.filter(
     (manifest) => !isMadeByCluster(manifest) && !(hasOthers && isInSystem(manifest)),

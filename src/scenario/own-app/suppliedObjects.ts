@@ -19,7 +19,7 @@ import {
   getPodSpecPath,
 } from './workloads';
 
-/** Marks a supplied object, also for whoever gets the app as a link. */
+/** Marks a supplied object. The label is part of the object, so a shared link has it too. */
 const SUPPLIED_LABELS = { 'orrery/supplied': 'true' };
 const SYSTEM_PRIORITY_CLASS = /^system-/;
 const OBJECT_NAME = /^[a-z0-9](?:[-a-z0-9.]{0,251}[a-z0-9])?$/;
