@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { runCheckCommand } from '../../src/cli/check';
+import { downloadFromShare } from './support/share';
 import { expect, open, test } from './support/test';
 import { openFold } from './support/workspace';
 
@@ -28,14 +29,8 @@ test('a history can be saved as a file, and the page and the CLI give it the sam
   page,
 }) => {
   await open(page, `#/s/${SCENARIO_ELSE}?ed=8d725c2a&t=8s&free=1`);
-  await openFold(page, 'Linearizability check');
-  const saved = page.waitForEvent('download');
-  await page
-    .locator('[data-lane="local"]')
-    .getByRole('button', { name: 'Save this history' })
-    .click();
-  const download = await saved;
-  expect(download.suggestedFilename()).toBe(`${SCENARIO_ELSE}-local-8s.json`);
+  const download = await downloadFromShare(page, /^Client history: etcd, serializable reads/);
+  expect(download.suggestedFilename()).toBe(`${SCENARIO_ELSE}-history-local-8s.json`);
   const file = await download.path();
   const text = readFileSync(file, 'utf8');
   let output = '';

@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { createChartsLink } from '../support/chartsLesson';
+import { downloadFromShare } from './support/share';
 import { expect, expectAccessible, open, test } from './support/test';
 
 test('the chart says why a paused Deployment scales and a StatefulSet waits', async ({ page }) => {
@@ -24,9 +25,8 @@ test('the chart says why a paused Deployment scales and a StatefulSet waits', as
   await panel.getByRole('button', { name: 'Previous reconcile' }).press('Enter');
   await expect(panel.locator('[data-entity="call/scale/0"]')).toHaveCount(0);
 
-  const download = page.waitForEvent('download');
-  await panel.getByRole('button', { name: 'XState JSON' }).click();
-  const machine = JSON.parse(readFileSync(await (await download).path(), 'utf8'));
+  const download = await downloadFromShare(page, 'Statechart for XState: deployment: JSON');
+  const machine = JSON.parse(readFileSync(await download.path(), 'utf8'));
   expect(Object.keys(machine.states)).toContain('rolloutRolling');
 
   await panel.getByLabel('Controller', { exact: true }).selectOption('statefulset-controller');

@@ -1,15 +1,15 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
+import { downloadFromShare } from './support/share';
 import { expect, expectAccessible, open, snapshot, test } from './support/test';
 import { openTab, showLastStep } from './support/workspace';
 
 const diagram = (page: Page) =>
   page.getByRole('group', { name: /^Sequence diagram|시퀀스 다이어그램/ });
 
-async function download(page: Page, button: string): Promise<string> {
-  const saved = page.waitForEvent('download');
-  await page.getByRole('button', { name: button }).click();
-  return readFile(await (await saved).path(), 'utf8');
+async function download(page: Page, format: string): Promise<string> {
+  const file = await downloadFromShare(page, new RegExp(`^The life of .*: ${format}$`));
+  return readFile(await file.path(), 'utf8');
 }
 
 test('a typed Deployment gets its pods, which can be followed and exported', async ({ page }) => {
@@ -39,10 +39,8 @@ test('a typed Deployment gets its pods, which can be followed and exported', asy
   await expect(rows.nth(1)).toHaveClass(/is-current/);
   expect((await snapshot(page)).step).toBeGreaterThan(step);
 
-  expect(await download(page, 'Save Mermaid')).toContain(
-    'scheduler->>apiserver: POST pods/binding',
-  );
-  expect(await download(page, 'Save SVG')).toMatch(/^<svg .*scheduler.*POST pods\/binding/s);
+  expect(await download(page, 'Mermaid')).toContain('scheduler->>apiserver: POST pods/binding');
+  expect(await download(page, 'SVG')).toMatch(/^<svg .*scheduler.*POST pods\/binding/s);
   await page.keyboard.press('Escape');
   await expect(page.locator('.map')).toBeVisible();
 });

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { strToU8, zipSync } from 'fflate';
 import { ROTATING } from './support/plainTest';
+import { downloadFromShare } from './support/share';
 import { enableSaveData, expect, expectAccessible, open, SMOKE, test } from './support/test';
 import { pressInLab } from './support/watchers';
 import { chooseFromMenu, holdWorker, presentTalk } from './support/workspace';
@@ -255,9 +256,8 @@ test('a session with an edit and a fault is saved as a guide that runs', async (
   await expect(page.locator('.tty-entry').last()).toContainText('deployment.apps/web edited');
   await chooseFromMenu(page, 'Break', /node01/);
   await enter('kubectl get nodes');
-  const download = page.waitForEvent('download');
-  await chooseFromMenu(page, 'More', 'Save as guide');
-  const markdown = readFileSync(await (await download).path(), 'utf8');
+  const download = await downloadFromShare(page, 'Your commands as a guide: Markdown');
+  const markdown = readFileSync(await download.path(), 'utf8');
   expect(markdown).toContain(fence('bash fails', 'kubectl get nothing'));
   // The edit is one line, and not the whole object.
   expect(markdown).not.toContain('resourceVersion');

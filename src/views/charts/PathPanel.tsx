@@ -15,7 +15,6 @@ import { BASE_FONT_SIZE } from '../../viz/kit/kitMark';
 import { highlightMarks } from '../../viz/marks';
 import { useLabelScale } from '../../viz/useLabelScale';
 import type { ChartDetail } from './buildPathChart';
-import { ExportButton } from './ExportButton';
 import { describePass, getChartName, layoutPath, type PathOptions } from './layoutPath';
 import { getPassKind, pathTexts } from './pathTexts';
 
@@ -100,6 +99,7 @@ export function PathPanel({ part, size, variant, opensWhole }: PathPanelProps) {
       className="chart-path"
       style={{ height: size.height }}
       data-busy={view === undefined || undefined}
+      data-machine={view?.shape?.id}
     >
       {view && (
         <header>
@@ -113,7 +113,6 @@ export function PathPanel({ part, size, variant, opensWhole }: PathPanelProps) {
             {texts.pathOnly}
           </label>
           <span className="chart-path-legend">{texts.legend.join('\u2003')}</span>
-          {view.shape && <ExportButton shape={view.shape} />}
           <div className="chart-path-steps">
             <output>{describePass(view, lang)}</output>
             {renderPassButton('previous', view.previousEventCount)}

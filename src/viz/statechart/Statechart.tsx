@@ -36,8 +36,6 @@ interface StatechartProps {
    * without their order.
    */
   readonly startsExpanded?: boolean;
-  /** More controls for the row below the chart. */
-  readonly children?: ReactNode;
   /**
    * Sends an event to the statechart. Called only for enabled transitions that may be fired
    * manually. Without it, the chart offers none.
@@ -55,7 +53,6 @@ export default function StatechartFigure({
   isPaused,
   onFire,
   startsExpanded = false,
-  children,
 }: StatechartProps) {
   const labels = chartTexts[lang];
   const figure = useRef<HTMLElement>(null);
@@ -94,6 +91,7 @@ export default function StatechartFigure({
       onKeyDownCapture={onKeyDown}
       data-figure="statechart"
       data-machine={chart.id}
+      data-states={chart.states.map(({ path }) => path).join(' ')}
     >
       {isFailed && (
         <p>
@@ -124,9 +122,7 @@ export default function StatechartFigure({
         onFire={onFire && fire}
         isExpanded={isExpanded}
         onExpandedChange={setExpanded}
-      >
-        {children}
-      </TransitionDetails>
+      />
     </figure>
   );
 }
@@ -247,7 +243,6 @@ interface TransitionDetailsProps {
   readonly onFire: ((id: string) => void) | undefined;
   readonly isExpanded: boolean;
   readonly onExpandedChange: (isExpanded: boolean) => void;
-  readonly children: ReactNode;
 }
 
 /** Describes the selected transition, or else the last one taken, and offers its controls. */
@@ -281,7 +276,6 @@ function TransitionDetails(props: TransitionDetailsProps) {
         >
           {isExpanded ? labels.showRelevant : labels.showAll}
         </button>
-        {props.children}
       </div>
     </figcaption>
   );

@@ -23,8 +23,6 @@ export interface ChartTexts {
   readonly noTransitionYet: string;
   readonly layoutFailed: string;
   readonly retry: string;
-  readonly export: string;
-  readonly exportHint: string;
 }
 
 const en: ChartTexts = {
@@ -52,8 +50,6 @@ const en: ChartTexts = {
   noTransitionYet: 'No transition has been taken yet. Select one to read what it does.',
   layoutFailed: 'The chart could not be drawn.',
   retry: 'Try again',
-  export: 'XState JSON',
-  exportHint: 'Download this machine as JSON for XState',
 };
 
 const ko: ChartTexts = {
@@ -81,8 +77,6 @@ const ko: ChartTexts = {
   noTransitionYet: '아직 일어난 전이가 없어요. 하나를 고르면 설명이 나와요.',
   layoutFailed: '상태도를 그리지 못했어요.',
   retry: '다시 시도',
-  export: 'XState JSON',
-  exportHint: '이 상태도를 XState용 JSON으로 내려받기',
 };
 
 export const chartTexts: Readonly<Record<'en' | 'ko', ChartTexts>> = { en, ko };

@@ -22,7 +22,6 @@ import type { GuideReport } from '../../scenario/guides/types';
 import type { LevelRequest } from '../../scenario/levels/playLevel';
 import type { LevelPlay } from '../../scenario/levels/types';
 import type { ExpectationResult } from '../../scenario/run/outcome';
-import type { ChartShape } from '../../sim/base/kernel/chartShape';
 import type { Note } from '../../sim/base/kernel/types';
 import type { FlightView } from '../../sim/base/network/types';
 import type { AnyExplanation, QueryMap } from '../../sim/cluster/assembly/registry';
@@ -502,7 +501,7 @@ export interface Queries
   };
   /** A statechart as JSON for XState, or null if no statechart has that shape. */
   statechart: {
-    request: Pick<ChartShape, 'id' | 'states'>;
+    request: { id: string; states: readonly string[] };
     response: { name: string; json: string } | null;
   };
   traceHash: {

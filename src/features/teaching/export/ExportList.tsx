@@ -2,13 +2,19 @@
 
 import { isPlaying } from '../../../store/playback';
 import './exportList.css';
-import { Fragment, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { Fragment, useEffect, useMemo, useRef, useState } from 'react';
 import { useAsync } from '../../../hooks/useAsync';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { changeView, getQuestionHorizon } from '../../../store/store';
 import { formatRunTime } from '../../../worker/lessons/narration';
 import { getStepPosition } from '../../session/playback/trackSegments';
 import { hasStory } from '../../tools/story/useWholeStory';
+import {
+  getGuideTargets,
+  getHistoryTargets,
+  getSequenceTargets,
+  getStatechartTargets,
+} from './documentTargets';
 import {
   type ExportTarget,
   getClusterTargets,
@@ -20,6 +26,7 @@ import { buildLessonScript, createLessonVideo, type LessonScript } from './lesso
 import { GIF, type VideoSource } from './offscreen';
 import { exportTexts } from './texts';
 import { ExportProgress, formatExtension, useExportJob } from './useExportJob';
+import { useManifestExport } from './useManifestExport';
 import { loadRunVideo, useVideoFiles } from './videoFiles';
 
 /** Lists the files that can be exported from the current view, its lesson and its run. */
@@ -39,6 +46,7 @@ export default function ExportList({ isVideoOnly = false }: { readonly isVideoOn
   );
   const { parts, hasTableViews, hasNumbers } = useExportablePanels();
   const video = useVideoExport(getScript, step);
+  const manifests = useManifestExport();
   const [pixelRatio, setPixelRatio] = useState(2);
   const job = useExportJob(pixelRatio);
   const { progress, startExport } = job;
@@ -53,17 +61,24 @@ export default function ExportList({ isVideoOnly = false }: { readonly isVideoOn
   const moment =
     step === null ? [tab, `${at / 1e6}s`] : [`step${getStepPosition(input.scenario, step).number}`];
   const heading = `${title[lang]} · ${formatRunTime(at)}`;
+  const listStageTargets = (): ExportTarget[] => [
+    ...parts.flatMap((part) =>
+      getPanelTargets(part, lang, heading, isPlaying(store.getState().playback)),
+    ),
+    ...getSequenceTargets(orrery, lang),
+    ...getHistoryTargets(orrery, lang),
+    ...(cluster.kube === null ? [] : [manifests, ...getClusterTargets(orrery, lang)]),
+    ...getGuideTargets(orrery, lang),
+  ];
   const targets: readonly ExportTarget[] = isVideoOnly
-    ? [video.target]
+    ? [video]
     : [
         ...(step === null
-          ? parts.flatMap((part) =>
-              getPanelTargets(part, lang, heading, isPlaying(store.getState().playback)),
-            )
+          ? listStageTargets()
           : getLessonTargets(orrery, { script: getScript, lang, step, hasNumbers })),
-        ...(step === null && cluster.kube != null ? getClusterTargets(orrery, lang) : []),
         // A story's videos have a page of their own.
-        ...(hasStory(store.getState()) ? [] : [video.target]),
+        ...(hasStory(store.getState()) ? [] : [video]),
+        ...getStatechartTargets(orrery, lang),
         ...getRunTargets(orrery, lang),
       ];
   const getFormatLabel = (extension: string) =>
@@ -72,10 +87,10 @@ export default function ExportList({ isVideoOnly = false }: { readonly isVideoOn
     <>
       <ul className="export-list" ref={list} aria-busy={progress !== null}>
         {targets.map((target) => (
-          <Fragment key={target === video.target ? 'video' : target.name}>
+          <Fragment key={target.name}>
             <li className={target.isSubItem && 'part'}>
               <span>
-                {target.title} {target === video.target && video.choice}
+                {target.title} {target.choice}
               </span>
               {Object.entries(target.files).map(([extension, exporter]) => {
                 const name = [id, target.name, ...(target.isTimeIndependent ? [] : moment)]
@@ -101,7 +116,7 @@ export default function ExportList({ isVideoOnly = false }: { readonly isVideoOn
                 );
               })}
             </li>
-            {target === video.target && video.note !== '' && <li className="note">{video.note}</li>}
+            {target.note && <li className="note">{target.note}</li>}
           </Fragment>
         ))}
       </ul>
@@ -149,10 +164,7 @@ function memoizeAsync<T>(compute: () => Promise<T>): () => Promise<T> {
 const VIDEO_DURATIONS_SECONDS = [5, 10, 30, 60];
 
 /** The video row: the choice of content, and notes on this browser's limits. */
-function useVideoExport(
-  getScript: () => Promise<LessonScript>,
-  step: number | null,
-): { target: ExportTarget; choice: ReactNode; note: string } {
+function useVideoExport(getScript: () => Promise<LessonScript>, step: number | null): ExportTarget {
   const orrery = useOrrery();
   const labels = exportTexts[useOrreryState(({ view }) => view.lang)];
   // The video stops at an open question, like playback. At the end of the run it starts from the
@@ -192,12 +204,10 @@ function useVideoExport(
   const { files, note } = useVideoFiles(reel);
   const notes = [note, seconds > GIF.seconds && labels.gifTruncated(GIF.seconds)];
   return {
-    target: {
-      title: labels.video,
-      name: 'video',
-      ...(step !== null && choiceIndex === 1 && { isTimeIndependent: true }),
-      files,
-    },
+    title: labels.video,
+    name: 'video',
+    ...(step !== null && choiceIndex === 1 && { isTimeIndependent: true }),
+    files,
     note: notes.filter(Boolean).join(' '),
     choice: (
       <select

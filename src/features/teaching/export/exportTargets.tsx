@@ -1,5 +1,6 @@
 /** Defines what can be exported from a lesson, a panel, the cluster and the run. */
 
+import type { ReactNode } from 'react';
 import { lazyImport } from '../../../hooks/lazyModule';
 import type { Orrery } from '../../../hooks/useOrrery';
 import type { Lang } from '../../../i18n/text';
@@ -32,6 +33,10 @@ export interface ExportTarget {
   readonly isSubItem?: true;
   /** The content does not depend on the current time. */
   readonly isTimeIndependent?: true;
+  /** A control beside the title. */
+  readonly choice?: ReactNode;
+  /** Stands below the row. */
+  readonly note?: ReactNode;
   readonly files: Readonly<Record<string, FileExporter>>;
 }
 

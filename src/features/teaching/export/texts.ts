@@ -1,5 +1,7 @@
 /** English and Korean texts for exports and the handout. */
 
+import { formatCount } from '../../../sim/base/text/plural';
+
 const en = {
   picture: 'The picture',
   step: 'This step',
@@ -12,6 +14,22 @@ const en = {
   events: 'Kubernetes events',
   timeline: 'Every mark of the timeline',
   trace: 'Trace: every message and timer, some megabytes',
+  statechart: (id: string) => `Statechart for XState: ${id}`,
+  history: (database: string) => `Client history: ${database}`,
+  guide: 'Your commands as a guide',
+  manifests: {
+    title: 'Kubernetes objects',
+    choose: 'Choose objects',
+    kind: 'Kind',
+    namespace: 'Namespace',
+    all: 'All',
+    only: (id: string) => `Only ${id}`,
+    withOwned: 'With what it owns',
+    portable: 'Omit generated fields and objects, so that the YAML can be applied again',
+    count: (count: number, leftOut: number) =>
+      `${formatCount(count, 'object')}${leftOut === 0 ? '' : `; ${leftOut} omitted that the cluster creates itself. Your changes to those are omitted too, such as labels and taints of nodes; pods lose their nodeName`}`,
+    none: 'No object matches your choice at this moment.',
+  },
   showAsTables: 'show panels as tables to export them',
   runChanged: 'The run has changed meanwhile.',
   table: (number: number) => `Table ${number}`,
@@ -66,6 +84,22 @@ const ko: typeof en = {
   events: '쿠버네티스 이벤트',
   timeline: '타임라인의 모든 표시',
   trace: '트레이스: 모든 메시지와 타이머, 수 MB',
+  statechart: (id) => `XState용 상태도: ${id}`,
+  history: (database) => `클라이언트 기록: ${database}`,
+  guide: '내 명령으로 만든 가이드',
+  manifests: {
+    title: '쿠버네티스 오브젝트',
+    choose: '오브젝트 선택',
+    kind: '종류',
+    namespace: '네임스페이스',
+    all: '전체',
+    only: (id) => `${id}만`,
+    withOwned: '소유한 것까지',
+    portable: '다시 적용할 수 있도록 클러스터가 채우거나 만든 것은 빼기',
+    count: (count, leftOut) =>
+      `오브젝트 ${count}개${leftOut === 0 ? '' : `, 클러스터가 스스로 만드는 ${leftOut}개는 뺐어요. 노드의 레이블과 테인트처럼 거기에 직접 바꾼 것도 함께 빠지고, 파드의 nodeName도 빠져요`}`,
+    none: '이 순간에는 선택한 조건에 맞는 오브젝트가 없어요.',
+  },
   showAsTables: '패널을 표로 바꿔서 받기',
   runChanged: '그사이 실행이 바뀌었어요.',
   table: (number) => `표 ${number}`,

@@ -15,13 +15,22 @@ const MIME_TYPES: Readonly<Record<string, string>> = {
   json: 'application/json',
   jsonl: 'application/jsonl',
   html: 'text/html',
+  yaml: 'application/yaml',
+  md: 'text/markdown',
+  mmd: 'text/plain',
   webm: 'video/webm',
   mp4: 'video/mp4',
   gif: 'image/gif',
 };
 
+const FORMAT_NAMES: Readonly<Record<string, string>> = {
+  webm: 'WebM',
+  md: 'Markdown',
+  mmd: 'Mermaid',
+};
+
 export function formatExtension(extension: string): string {
-  return extension === 'webm' ? 'WebM' : extension.toUpperCase();
+  return FORMAT_NAMES[extension] ?? extension.toUpperCase();
 }
 
 /** Exports one file at a time. Unmounting cancels the export. */

@@ -197,7 +197,7 @@ function ItemList({
       </li>
     ));
   };
-  const renderViewItem = (kind: 'apply' | 'export' | 'draw') => (
+  const renderViewItem = (kind: 'apply' | 'draw') => (
     <li key={kind}>
       <button
         type="button"
@@ -220,7 +220,7 @@ function ItemList({
   );
   const fixedRows: Readonly<Record<string, readonly ReactNode[]>> = {
     etcd: cluster?.lab ? [] : Object.keys(ETCD_FORMS).filter(isForm).map(renderFormItem),
-    more: cluster?.kube ? [renderViewItem('apply'), renderViewItem('export')] : [],
+    more: cluster?.kube ? [renderViewItem('apply')] : [],
     network: [renderViewItem('draw')],
   };
   const names = Object.keys(MENU_ITEMS) as MenuItemName[];

@@ -1,7 +1,6 @@
 import './manifests.css';
 import { useLayoutEffect, useRef, useState } from 'react';
 import { Modal } from '../../../components/Modal';
-import { saveFile } from '../../../components/saveFile';
 import { lazyComponent } from '../../../hooks/lazyModule';
 import { useCopy } from '../../../hooks/useCopy';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
@@ -20,7 +19,7 @@ const FieldWritesView = lazyComponent(() => import('../object-history/FieldWrite
 const ChangesView = lazyComponent(() => import('../object-history/ChangesView'));
 
 /**
- * The dialog for applying, editing, exporting and comparing manifests. It pauses the run, because it
+ * The dialog for applying, editing, reading and comparing manifests. It pauses the run, because it
  * works on the present.
  */
 export default function ManifestsDialog({ request }: { readonly request: ManifestsRequest }) {
@@ -65,8 +64,8 @@ export default function ManifestsDialog({ request }: { readonly request: Manifes
           {request.kind === 'file' && (
             <FileEditor file={request.file} saved={saved} onDone={close} />
           )}
-          {request.kind === 'export' && isAtPresent && (
-            <ExportView
+          {request.kind === 'export' && request.id !== undefined && isAtPresent && (
+            <ObjectYaml
               id={request.id}
               onGoTo={(eventCount) => {
                 destination.current = eventCount;
@@ -89,108 +88,24 @@ function getTitle(
   request: Exclude<ManifestsRequest, { readonly line: string }>,
   labels: (typeof manifestTexts)['en'],
 ): string {
-  const isObject = request.kind === 'export' && request.id !== undefined;
-  return isObject ? `YAML · ${request.id}` : labels[`${request.kind}Title`];
+  return request.kind === 'export' ? `YAML · ${request.id}` : labels[`${request.kind}Title`];
 }
 
-const MAX_PREVIEW_CHARS = 60_000;
-
-interface ExportProps {
-  readonly id: string | undefined;
+interface ObjectYamlProps {
+  readonly id: string;
   onGoTo(eventCount: number): void;
 }
 
-function ExportView({ id, onGoTo }: ExportProps) {
+function ObjectYaml({ id, onGoTo }: ObjectYamlProps) {
   const labels = manifestTexts[useOrreryState(({ view }) => view.lang)];
-  const [scope, setScope] = useState<keyof typeof labels.scopes>(
-    id === undefined ? 'cluster' : 'object',
-  );
-  const [filter, setFilter] = useState({ kind: '', namespace: '' });
-  const [isPortable, setPortable] = useState(false);
   const [copyStatus, copy] = useCopy();
-  const isWholeCluster = scope === 'cluster' || id === undefined;
-  const exportRequest = {
-    isPortable,
-    ...(isWholeCluster ? filter : { id, withOwned: scope === 'owned' }),
-  };
-  // Keep the previous result while loading, so that the selects keep their options.
-  const { data, isStale } = useRunQuery('exportedObjects', exportRequest, { keepsPrevious: true });
-  const { text = '', kinds = [], namespaces = [] } = data ?? {};
-  const canExport = !isStale && Boolean(data?.count);
-  const name = isWholeCluster
-    ? [filter.namespace, filter.kind.toLowerCase()].filter(Boolean).join('-') || 'cluster'
-    : id.replaceAll('/', '-');
-  const renderFilter = (field: 'kind' | 'namespace', values: readonly string[]) => (
-    <label>
-      {labels[field]}
-      <select
-        value={filter[field]}
-        onChange={({ target }) => setFilter({ ...filter, [field]: target.value })}
-      >
-        <option value="">{labels.all}</option>
-        {values.map((option) => (
-          <option key={option}>{option}</option>
-        ))}
-      </select>
-    </label>
-  );
+  const text = useRunQuery('exportedObjects', { id, isPortable: false }).data?.text ?? '';
   return (
     <>
-      <div className="manifest-toolbar">
-        {id !== undefined &&
-          (['object', 'owned', 'cluster'] as const).map((option) => (
-            <label key={option}>
-              <input
-                type="radio"
-                name="scope"
-                checked={scope === option}
-                onChange={() => setScope(option)}
-              />
-              {labels.scopes[option]}
-            </label>
-          ))}
-        {isWholeCluster && renderFilter('kind', kinds)}
-        {isWholeCluster && renderFilter('namespace', namespaces)}
-      </div>
-      <div className="manifest-toolbar">
-        <label>
-          <input
-            type="checkbox"
-            checked={isPortable}
-            onChange={({ target }) => setPortable(target.checked)}
-          />
-          {labels.portableExportOption}
-        </label>
-      </div>
-      {id !== undefined && scope === 'object' && !isPortable ? (
-        <FieldWritesView id={id} onGoTo={onGoTo} />
-      ) : (
-        <textarea
-          className="mono exported"
-          readOnly
-          wrap="off"
-          aria-label="YAML"
-          aria-busy={isStale}
-          value={text.slice(0, MAX_PREVIEW_CHARS)}
-        />
-      )}
+      <FieldWritesView id={id} onGoTo={onGoTo} />
       <footer>
-        <p role="status">
-          {data && labels.exportedCount(data.count, data.leftOut)}
-          {text.length > MAX_PREVIEW_CHARS && (
-            <span className="hint-text"> · {labels.previewTruncated}</span>
-          )}
-        </p>
-        <button type="button" className="btn" disabled={!canExport} onClick={() => copy(text)}>
+        <button type="button" className="btn" disabled={text === ''} onClick={() => copy(text)}>
           {labels.copy[copyStatus]}
-        </button>
-        <button
-          type="button"
-          className="btn primary"
-          disabled={!canExport}
-          onClick={() => saveFile(`${name}.yaml`, text, 'application/yaml')}
-        >
-          {labels.download}
         </button>
       </footer>
     </>

@@ -7,7 +7,6 @@ const formatObjectCount = (count: number) => formatCount(count, 'object');
 
 const en = {
   applyTitle: 'Apply manifests',
-  exportTitle: 'Export as YAML',
   changesTitle: 'What changed?',
   close: 'Close',
   manifest: 'Manifest',
@@ -53,21 +52,11 @@ const en = {
   apply: 'Apply',
   applySome: (count: number) => `Apply the ${count === 1 ? 'good one' : `${count} good ones`}`,
   save: 'Save',
-  scopes: { object: 'This object', owned: 'With what it owns', cluster: 'The cluster' },
-  kind: 'Kind',
-  namespace: 'Namespace',
-  all: 'All',
-  portableExportOption: 'Omit generated fields and objects, so that the YAML can be applied again',
-  exportedCount: (count: number, leftOut: number) =>
-    `${formatObjectCount(count)}${leftOut === 0 ? '' : `; ${leftOut} omitted that the cluster creates itself. Your changes to those are omitted too, such as labels and taints of nodes; pods lose their nodeName`}`,
-  previewTruncated: 'Only the beginning is shown. Copy or download to get all of it.',
   copy: { idle: 'Copy', copied: 'Copied', failed: 'Not copied' },
-  download: 'Download',
 };
 
 const ko: typeof en = {
   applyTitle: '매니페스트 적용',
-  exportTitle: 'YAML로 내보내기',
   changesTitle: '무엇이 바뀌었나요?',
   close: '닫기',
   manifest: '매니페스트',
@@ -113,16 +102,7 @@ const ko: typeof en = {
   apply: '적용',
   applySome: (count) => `통과한 ${count}개 적용`,
   save: '저장',
-  scopes: { object: '이 오브젝트', owned: '소유한 것까지', cluster: '클러스터' },
-  kind: '종류',
-  namespace: '네임스페이스',
-  all: '전체',
-  portableExportOption: '다시 적용할 수 있도록 클러스터가 채우거나 만든 것은 빼기',
-  exportedCount: (count, leftOut) =>
-    `오브젝트 ${count}개${leftOut === 0 ? '' : `, 클러스터가 스스로 만드는 ${leftOut}개는 뺐어요. 노드의 레이블과 테인트처럼 거기에 직접 바꾼 것도 함께 빠지고, 파드의 nodeName도 빠져요`}`,
-  previewTruncated: '앞부분만 보여요. 복사하거나 내려받으면 전부 들어 있어요.',
   copy: { idle: '복사', copied: '복사했어요', failed: '복사하지 못했어요' },
-  download: '내려받기',
 };
 
 export const manifestTexts: Readonly<Record<Lang, typeof en>> = { en, ko };

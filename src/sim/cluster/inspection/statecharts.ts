@@ -4,7 +4,6 @@
  */
 
 import { assert } from '../../base/kernel/assert';
-import type { ChartShape } from '../../base/kernel/chartShape';
 import type { Chart } from '../../base/kernel/statechart';
 import { connectionChart } from '../../base/network/connection';
 import { requestChart } from '../../control-plane/apiserver/server/requestChart';
@@ -76,14 +75,16 @@ export function findStatechart(id: string): Statechart | undefined {
   return STATECHARTS.find((chart) => chart.id === id);
 }
 
-/** Finds the statechart of a drawn chart. */
+/** Finds the statechart of a drawn chart, by its id and any of its states' paths. */
 export function findStatechartOfShape({
   id,
   states,
-}: Pick<ChartShape, 'id' | 'states'>): Statechart | undefined {
+}: {
+  readonly id: string;
+  readonly states: readonly string[];
+}): Statechart | undefined {
   return STATECHARTS.find(
-    ({ definition }) =>
-      definition.id === id && states.every(({ path }) => path in definition.states),
+    ({ definition }) => definition.id === id && states.every((path) => path in definition.states),
   );
 }
 

@@ -18,7 +18,7 @@ import { foldedTexts } from './foldedTexts';
 import { getFoldedTexts } from './machineTexts';
 
 // Loaded lazily because it pulls in the layout library.
-const LiveChart = lazyComponent(() => import('../LiveChart'));
+const LiveChart = lazyComponent(() => import('../../../viz/statechart/Statechart'));
 
 interface WholeMachineProps {
   readonly machine: FoldedChartId;

@@ -8,7 +8,7 @@ import { parse } from 'yaml';
 import { GuideOpener } from '../../../../../src/features/activities/guides/GuideOpener';
 import { handedGuide } from '../../../../../src/features/activities/guides/homework';
 import ReportDialog from '../../../../../src/features/activities/guides/ReportDialog';
-import SaveAsGuide from '../../../../../src/features/activities/guides/SaveAsGuide';
+import { recordGuide } from '../../../../../src/features/activities/guides/recordGuide';
 import { ownCourse } from '../../../../../src/features/session/catalog/courses';
 import type { OpenedLab } from '../../../../../src/features/session/saved-work/openLab';
 import { HandInButton } from '../../../../../src/features/teaching/assignments/HandInButton';
@@ -326,21 +326,16 @@ describe('saving a session as a guide', () => {
   });
 
   async function save(route: object, actions: readonly UserAction[], played = scenario) {
-    const downloads = captureDownloads();
     const page = createRecordingPage(played);
     page.store.setState({ place: { page: 'stage', route } } as State);
     page.setActions(actions);
-    renderAlone(<SaveAsGuide />, page);
-    await press('Save as guide');
-    await waitUntil(() => findControl('Saved as guide.md'));
-    const [, settings = '', text] = (await downloads[0]?.content.text())?.split('---\n') ?? [];
-    return { name: downloads[0]?.name, settings: parse(settings), text };
+    const [, settings = '', text] = (await recordGuide(page)).split('---\n');
+    return { settings: parse(settings), text };
   }
 
   test('the guide names the cluster, the chosen release and the seed, and has the commands', async () => {
     const release = { at: 0, action: { do: 'useKubernetes', version: '1.34.2' } } as UserAction;
     const saved = await save({ kind: 'scenario', id: 'two-nodes' }, [release, command(30)]);
-    expect(saved.name).toBe('guide.md');
     expect(saved.settings).toEqual({ cluster: 'two-nodes', kubeVersion: '1.34.2', seed: 1 });
     expect(saved.text).toContain('```bash\nkubectl get nodes\n```');
     expect(saved.text).not.toContain('useKubernetes');
@@ -360,12 +355,6 @@ describe('saving a session as a guide', () => {
     const scripted = { ...scenario, timeline: [command(1)] } as unknown as Scenario;
     const route = { kind: 'scenario', id: 'two-nodes' };
     expect((await save(route, [command(at)], scripted)).settings.start).toBe(start);
-  });
-
-  test('without a run, the button says that nothing was saved', async () => {
-    const { listTexts } = renderAlone(<SaveAsGuide />, createRecordingPage(scenario));
-    await press('Save as guide');
-    await waitUntil(() => expect(listTexts('button')).toEqual(['Not saved. Try again']));
   });
 });
 

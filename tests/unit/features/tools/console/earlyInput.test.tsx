@@ -34,13 +34,16 @@ test('a dialog that opens before the steps exist pauses at their result', async 
   await type(CREATE);
   expect(store.getState().steps.command).toBeNull();
   vi.unstubAllGlobals();
-  const { container } = renderAlone(<ManifestsDialog request={{ kind: 'export' }} />, orrery);
+  const { container } = renderAlone(
+    <ManifestsDialog request={{ kind: 'export', id: 'deployment/default/web' }} />,
+    orrery,
+  );
   await act(() => session.waitUntilSettled());
   const state = store.getState();
   expect([state.playback.state, state.instant.at]).toEqual(['paused', getPresentTime(state)]);
   expect(state.steps.present).toBeGreaterThanOrEqual(state.steps.command?.settledAt ?? Number.NaN);
   await act(() => session.query('lesson', {}));
-  expect(container.querySelector('textarea')).not.toBeNull();
+  expect(container.querySelector('footer')).not.toBeNull();
 });
 
 test('what an editor saves comes before the lines that wait behind it', async () => {

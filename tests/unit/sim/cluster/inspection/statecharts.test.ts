@@ -11,6 +11,7 @@ import {
 import { attemptChart } from '../../../../../src/sim/control-plane/scheduler/framework/attemptChart';
 import { createPodChart } from '../../../../../src/sim/control-plane/scheduler/framework/podChart';
 import { queueChart } from '../../../../../src/sim/control-plane/scheduler/framework/queueChart';
+import { FOLDED_CHART_IDS } from '../../../../../src/sim/kube/contract/foldedChart';
 import { startExportedChart } from '../../../../support/stockXState';
 
 test('every statechart of the simulation is listed under an id of its own', () => {
@@ -22,8 +23,14 @@ test('every statechart of the simulation is listed under an id of its own', () =
     .map(([, id]) => id);
   expect(STATECHARTS.map(({ definition }) => definition.id).sort()).toEqual(defined.sort());
   expect(new Set(STATECHARTS.map(({ id }) => id)).size).toBe(defined.length);
-  for (const { id, definition } of STATECHARTS)
-    expect(findStatechartOfShape(getChartShape(definition))?.id).toBe(id);
+  for (const { id, definition } of STATECHARTS) {
+    const states = getChartShape(definition).states.map(({ path }) => path);
+    expect(findStatechartOfShape({ id: definition.id, states })?.id).toBe(id);
+  }
+});
+
+test('every statechart beside a picture is found by its id alone', () => {
+  for (const id of FOLDED_CHART_IDS) expect(findStatechartOfShape({ id, states: [] })?.id).toBe(id);
 });
 
 /** Returns the next-state function of the runner that the simulation uses for this statechart. */
