@@ -75,6 +75,14 @@ export function findStatechart(id: string): Statechart | undefined {
   return STATECHARTS.find((chart) => chart.id === id);
 }
 
+/** The folded charts that are named after their controller, and not after its statechart. */
+const FOLDED_CHART_SOURCES: Readonly<Record<string, string>> = {
+  replication: 'replicaSet',
+  binder: 'claim',
+  node: 'nodeLifecycle',
+  service: 'loadBalancer',
+};
+
 /** Finds the statechart of a drawn chart, by its id and any of its states' paths. */
 export function findStatechartOfShape({
   id,

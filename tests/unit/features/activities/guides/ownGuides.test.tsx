@@ -27,7 +27,7 @@ import { readDocument } from '../../../../../src/scenario/read/readDocument';
 import { SECOND } from '../../../../../src/sim/base/kernel/time';
 import { createOrreryStore, type State } from '../../../../../src/store/store';
 import type { IncomingInput } from '../../../../../src/store/view';
-import { captureDownloads, findControl, press, waitUntil } from '../../../../support/controls';
+import { findControl, press, waitUntil } from '../../../../support/controls';
 import { partial } from '../../../../support/partial';
 import { createRecordingPage } from '../../../../support/recordingPage';
 import { renderAlone } from '../../../../support/renderAlone';
