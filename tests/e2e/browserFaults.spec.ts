@@ -244,6 +244,18 @@ test('Back to a page in the back/forward cache reuses it, and its worker still p
     const context = await browser.newContext({ baseURL: baseURL ?? '' });
     await enableSaveData(context);
     const page = await context.newPage();
+    // Chromium discards a page that writes its URL while it is being left, which the test above
+    // covers. The delayed write of the last action could fall into that instant.
+    await page.addInitScript(() => {
+      const replaceState = history.replaceState.bind(history);
+      let hasReturned = false;
+      addEventListener('pageshow', ({ persisted }) => {
+        hasReturned = persisted;
+      });
+      history.replaceState = (...args) => {
+        if (hasReturned || !('isOld' in window)) replaceState(...args);
+      };
+    });
     const at = await leaveAndReturn(page);
     expect(await page.evaluate(() => 'isOld' in window)).toBe(true);
     const back = await snapshot(page);

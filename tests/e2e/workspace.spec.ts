@@ -218,13 +218,15 @@ test.describe('the frame', () => {
   }) => {
     await page.setViewportSize({ width: 390, height: 844 });
     await open(page, '#/s/first-election?t=3s&lang=en');
-    await chooseFromMenu(page, 'Break', 'Stop a component', 'etcd e1');
-    await expect(page.locator('[data-undo]')).toHaveAccessibleName('Undo: stop e1');
+    // The sheet is pulled first, because an action's story moves its handle.
     await page.getByRole('button', { name: 'Maximize the dock' }).hover();
     await page.mouse.down();
     await page.mouse.move(200, 200);
     await page.mouse.up();
     await expect(page.locator('#dock')).toHaveCSS('height', '796px');
+    await page.keyboard.press('Enter');
+    await chooseFromMenu(page, 'Break', 'Stop a component', 'etcd e1');
+    await expect(page.locator('[data-undo]')).toHaveAccessibleName('Undo: stop e1');
   });
 });
 
