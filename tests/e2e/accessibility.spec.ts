@@ -394,7 +394,7 @@ test('1.1.1, 2.3.3: a still outlines what changed, and T shows a table that name
   await expect(table.getByRole('rowheader')).toHaveCount(count + actionCount);
   await expect(marks.first()).toBeHidden();
   await table.getByRole('button', { name: 'etcd member e1' }).click();
-  await expect(page.locator('.why-card')).toContainText('e1');
+  await expect(page.locator('.thing-card')).toContainText('e1');
   await press(page, 't');
   await expect(marks.first()).toBeVisible();
 });

@@ -18,7 +18,7 @@ test('a lesson waits for its gestures, and plays the same run as a link to their
 
   await page.locator('[data-entity="etcd/e2"] .body').first().click();
   await expect(page.locator('[data-gesture="etcd/e2"][data-nudged]')).toBeAttached();
-  await expect(page.locator('.why-card')).toHaveCount(0);
+  await expect(page.locator('.thing-card')).toHaveCount(0);
 
   await gesture(page, 'etcd/e2').click();
   await expect(gesture(page, 'etcd/e2')).toBeDisabled();

@@ -126,9 +126,9 @@ test('a run plays to its outcome, a mark says why, and the address keeps the set
   await waitForExperiment(page, 'judged');
   await expect.poll(() => echoes.jsonValue()).toContain('The request fits.');
   await page.locator('[data-entity="pod/default/web"]').click();
-  await expect(page.locator('.why-card')).toContainText('node-1');
+  await expect(page.locator('.thing-card')).toContainText('node-1');
   await page.keyboard.press('Escape');
-  await expect(page.locator('.why-card')).toHaveCount(0);
+  await expect(page.locator('.thing-card')).toHaveCount(0);
   await expect(page).toHaveURL(/set=request\.1,limit\.none,run/);
   await reduceMotion(page);
   await openAsNewVisitor(page, page.url());

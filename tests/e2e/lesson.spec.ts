@@ -319,7 +319,7 @@ test(
     await expect(page.locator('.picture.asking')).toBeAttached();
     await page.locator('[data-entity="etcd/e4"]').dispatchEvent('click');
     await expect(sentence(page)).toHaveAttribute('data-step', '2');
-    await expect(page.locator('.why-card')).toHaveCount(0);
+    await expect(page.locator('.thing-card')).toHaveCount(0);
     await page.getByRole('button', { name: 'e4', exact: true }).last().click();
     await expect(sentence(page)).toHaveAttribute('data-step', '3');
     await expect(page.locator('.earlier-guess')).toHaveText(/✗ e4.*e2 had the least time left/);
@@ -392,7 +392,7 @@ test('answered options stay under the figure when the window is resized', async 
 test('E opens Explore at the same instant and selection, and returns', SMOKE, async ({ page }) => {
   await openStepEnd(page, 4);
   await page.locator('[data-entity="etcd/e3"] .body').click();
-  await expect(page.locator('.why-card')).toContainText('e3');
+  await expect(page.locator('.thing-card')).toContainText('e3');
   await page.evaluate(() => window.orrery?.settled());
   const { at } = await snapshot(page);
   await page.keyboard.press('e');
@@ -403,9 +403,10 @@ test('E opens Explore at the same instant and selection, and returns', SMOKE, as
   await page.keyboard.press('Alt+e');
   await expect(sentence(page)).toHaveAttribute('data-step', '4');
   await expect(next(page)).toHaveClass(/primary/);
-  await expect(page.locator('.lines .to-card')).toHaveCount(1);
+  // The card opens before its figure, and has a place once that is drawn.
+  await expect(page.locator('.thing-card')).toHaveCSS('translate', /px/);
   await page.keyboard.press('Escape');
-  await expect(page.locator('.why-card')).toHaveCount(0);
+  await expect(page.locator('.thing-card')).toHaveCount(0);
 });
 
 test('the summary has terms and a misconception, and its task can fail and be solved', async ({
@@ -621,7 +622,7 @@ test("every clicked entity gets a card that uses the lesson's terms", async ({ p
   ] as const) {
     await open(page, `#/s/${hash}`);
     await page.locator(`[data-entity="${entity}"]`).dispatchEvent('click');
-    await expect(page.locator('.why-card p').first()).toContainText(narration);
+    await expect(page.locator('.thing-card p').first()).toContainText(narration);
   }
 });
 

@@ -127,7 +127,7 @@ test('a what-if on a pod or a command is narrated, and the clicker returns', asy
   }
   await page.locator('.picture [data-entity^="pod/"]').first().click();
   await page
-    .locator('.what-if-choices')
+    .locator('.thing-card fieldset')
     .getByRole('button', { name: /^Delete/ })
     .first()
     .click();

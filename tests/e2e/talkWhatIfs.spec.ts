@@ -176,7 +176,7 @@ test("a what-if in a moment that is a lesson's step returns to that step", async
   await present(page, { kind: 'moment', target: '#/s/replicas-heal?s=summary' });
   await page.locator('.picture [data-entity^="pod/"]').first().click();
   await page
-    .locator('.what-if-choices')
+    .locator('.thing-card fieldset')
     .getByRole('button', { name: /^Delete/ })
     .first()
     .click();

@@ -1,47 +1,31 @@
-/** The card of the pressed thing in a picture with tries. It stands beside that thing. */
+/** The card of a pressed thing, on the stage and in lessons. It stands beside that thing. */
 
 import './thingCard.css';
-import { useContext, useEffect, useLayoutEffect, useRef } from 'react';
-import { InvitedHandleContext, useSessionTouch } from '../../hooks/touchContext';
-import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { type ReactElement, type ReactNode, useEffect, useLayoutEffect, useRef } from 'react';
+import { useOrreryState } from '../../hooks/useOrrery';
 import { getLayoutRect } from '../../hooks/useSize';
-import { getStagePanel } from '../../store/panelSelectors';
-import { formatSelection } from '../../store/selection';
-import { changeView, type State, select } from '../../store/store';
-import type { Thing, ThingChoice } from '../../views/cards/thing';
 import { thingTexts } from '../../views/cards/thingTexts';
-import { describeThing } from '../../views/things/describeThing';
 import { area, areasOverlap, clamp } from '../../viz/geometry';
 
 const MARGIN = 8;
 
-function describeSelection(state: State): Thing | null {
-  const { selection, instant, run, view } = state;
-  const id = formatSelection(selection);
-  if (id === null || run === null) return null;
-  const { cluster } = run.input.scenario;
-  const panel = getStagePanel(state)?.name;
-  return describeThing(id, { objects: instant.objects, cluster, lang: view.lang, panel });
+interface Props {
+  /** The thing's `data-entity`, inside the card's positioned ancestor. */
+  readonly id: string;
+  readonly name?: string | undefined;
+  /** Otherwise the card is announced, and the keys stay with the picture. */
+  readonly takesFocus?: boolean;
+  readonly onDetails?: (() => void) | undefined;
+  readonly onClose: () => void;
+  readonly children: ReactNode;
 }
 
-export default function ThingCard({ id }: { readonly id: string }) {
-  const { store } = useOrrery();
-  const touch = useSessionTouch();
-  const invited = useContext(InvitedHandleContext);
+export function ThingCard(props: Props): ReactElement {
+  const { id, name, takesFocus = false, onDetails, onClose, children } = props;
   const texts = thingTexts[useOrreryState(({ view }) => view.lang)];
-  // As text, the card is drawn again only when it has something else to say.
-  const thing: Thing | null = JSON.parse(
-    useOrreryState((state) => JSON.stringify(describeSelection(state))),
-  );
   const ref = useRef<HTMLElement>(null);
-  function showDetails(): void {
-    if (thing?.details) select(store, { kind: 'entity', id: thing.details });
-    changeView(store, { dock: 'inspect', maximized: false });
-  }
   useEffect(() => {
-    // What has no plain description opens on its details.
-    if (describeSelection(store.getState()) === null)
-      changeView(store, { dock: 'inspect', maximized: false });
+    if (!takesFocus) return;
     // After a press with the mouse, the arrow keys should step through the story.
     const opener = document.querySelector(':focus-visible');
     const invitedButton = ref.current?.querySelector<HTMLElement>('[data-invited]');
@@ -50,71 +34,64 @@ export default function ThingCard({ id }: { readonly id: string }) {
       if (opener instanceof SVGElement && document.activeElement === document.body)
         opener.focus({ preventScroll: true });
     };
-  }, [store]);
-  useLayoutEffect(() => {
-    const card = ref.current;
-    if (card?.parentElement == null) return;
-    let frame = 0;
-    const observer = new ResizeObserver(() => {
-      placeCard(card, id);
-      // The picture takes a new size one frame after its box.
-      frame = requestAnimationFrame(() => placeCard(card, id));
-    });
-    for (const element of [card, card.parentElement]) observer.observe(element);
-    return () => {
-      observer.disconnect();
-      cancelAnimationFrame(frame);
-    };
-  }, [id]);
-  if (thing === null) return null;
-
-  function renderButton({ id: key, text, action }: ThingChoice['options'][number], isOn?: boolean) {
-    return (
-      <button
-        key={key}
-        type="button"
-        className="btn"
-        data-thing-handle={key}
-        data-invited={key === invited || undefined}
-        aria-pressed={isOn}
-        onClick={() => {
-          select(store, null);
-          if (action !== undefined) void touch.perform(action);
-        }}
-      >
-        {text}
-      </button>
-    );
-  }
-
+  }, [takesFocus]);
+  useLayoutEffect(() => (ref.current ? keepBesideThing(ref.current, id) : undefined), [id]);
   return (
-    <section ref={ref} className="thing-card" aria-label={thing.name} tabIndex={-1}>
+    <section
+      ref={ref}
+      className="thing-card"
+      aria-label={name}
+      aria-live={takesFocus ? undefined : 'polite'}
+      tabIndex={-1}
+    >
       <header>
-        <h2>{thing.name}</h2>
-        <button type="button" className="thing-details" onClick={showDetails}>
-          {texts.details}
-        </button>
-        <button type="button" aria-label={texts.close} onClick={() => select(store, null)}>
+        {name !== undefined && <h2>{name}</h2>}
+        {onDetails && (
+          <button type="button" className="thing-details" onClick={onDetails}>
+            {texts.details}
+          </button>
+        )}
+        <button type="button" aria-label={texts.close} onClick={onClose}>
           ✕
         </button>
       </header>
-      <p>{thing.sentence}</p>
-      {thing.choices?.map(({ label, options }) => (
-        <fieldset key={label}>
-          <legend>{label}</legend>
-          {options.map((option) => renderButton(option, option.action === undefined))}
-        </fieldset>
-      ))}
-      <div>{thing.handles?.map((handle) => renderButton(handle))}</div>
+      {children}
     </section>
   );
 }
 
-/** Puts the card on the first side of its thing that has room, and otherwise as far away as it can. */
-function placeCard(card: HTMLElement, id: string): void {
-  const picture = card.parentElement;
+/** Places the card again whenever it or the picture changes its size. Returns a function that stops. */
+function keepBesideThing(card: HTMLElement, id: string): (() => void) | undefined {
+  const picture = card.offsetParent;
+  if (!picture) return undefined;
+  let frame = 0;
+  // After a return from Explore, a lesson's card mounts before its figure.
+  const drawing = new MutationObserver(place);
+  function place(): void {
+    if (placeCard(card, id)) drawing.disconnect();
+  }
+  const sizes = new ResizeObserver(() => {
+    place();
+    // The picture takes a new size one frame after its box.
+    frame = requestAnimationFrame(place);
+  });
+  drawing.observe(picture, { childList: true, subtree: true });
+  for (const element of [card, picture]) sizes.observe(element);
+  return () => {
+    drawing.disconnect();
+    sizes.disconnect();
+    cancelAnimationFrame(frame);
+  };
+}
+
+/**
+ * Puts the card on the first side of its thing that has room, and otherwise as far away as it can.
+ * Returns false if the thing is not drawn.
+ */
+function placeCard(card: HTMLElement, id: string): boolean {
+  const picture = card.offsetParent;
   const mark = picture?.querySelector(`[data-entity="${CSS.escape(id)}"]`);
-  if (!picture || !mark) return;
+  if (!picture || !mark) return false;
   const [frame, box] = [getLayoutRect(picture), getLayoutRect(mark)];
   const { offsetWidth: width, offsetHeight: height } = card;
   const center = { x: box.x + box.width / 2 - frame.x, y: box.y + box.height / 2 - frame.y };
@@ -142,4 +119,5 @@ function placeCard(card: HTMLElement, id: string): void {
   );
   const { x, y } = places.find((place) => !areasOverlap(place, thing)) ?? places[2] ?? thing;
   card.style.translate = `${Math.round(x)}px ${Math.round(y)}px`;
+  return true;
 }

@@ -54,7 +54,7 @@ import { useInvitedHandle } from './useInvitedHandle';
 const ActionMenus = lazyComponent(() => import('../tools/actions/ActionMenus'));
 const FollowView = lazyComponent(() => import('../tools/sequence-diagram/FollowView'));
 const ProblemCount = lazyComponent(() => import('../tools/why/ProblemCount'));
-const ThingCard = lazyComponent(() => import('./ThingCard'));
+const SelectedThing = lazyComponent(() => import('./SelectedThing'));
 const StoryWords = lazyComponent(() => import('../tools/story/StoryWords'));
 const RunFailure = lazyComponent(() => import('./RunFailure'));
 const RunNotices = lazyComponent(() => import('./RunNotices'));
@@ -268,7 +268,7 @@ export function Workspace(props: WorkspaceProps) {
                     <HasThingCardsContext value={hasCards}>
                       <StageContent variant={variant} isBare={isBare} />
                     </HasThingCardsContext>
-                    {hasCards && <SelectedThing />}
+                    {hasCards && <SelectionCard />}
                   </InvitedHandleContext>
                 </RenderSlotContext>
               ) : (
@@ -358,9 +358,9 @@ function StageContent({ variant, isBare }: { variant: LayoutVariant; isBare: boo
   return followed === '' ? picture : <FollowView key={followed} id={followed} layout={variant} />;
 }
 
-function SelectedThing() {
+function SelectionCard() {
   const id = useOrreryState(({ selection }) => formatSelection(selection));
-  return id !== null && <ThingCard key={id} id={id} />;
+  return id !== null && <SelectedThing key={id} id={id} />;
 }
 
 function StageNotices({ children }: { readonly children: ReactNode }) {

@@ -43,7 +43,7 @@ import { useGestureControls } from './useGestureControls';
 import { useLessonKeys } from './useLessonKeys';
 
 // Loaded lazily, because it includes the texts of all explanations.
-const LessonCard = lazyComponent(() => import('./LessonCard'));
+const SelectionReason = lazyComponent(() => import('./SelectionReason'));
 const QuestionMarker = lazyComponent(() => import('./QuestionMarker'));
 // Loaded on first use.
 const RealCluster = lazyComponent(() => import('./RealCluster'));
@@ -154,12 +154,7 @@ export function LessonStep({ pageRef, aside }: Props): ReactElement {
                   <QuestionMarker figureRef={figureRef} size={layout.size} />
                 )}
                 {selection !== null && (
-                  <LessonCard
-                    key={selection}
-                    selection={selection}
-                    figureRef={figureRef}
-                    size={layout.size}
-                  />
+                  <SelectionReason key={selection} selection={selection} figureRef={figureRef} />
                 )}
                 <FigureNumbers />
                 {hasRealColumn && currentStep && <RealCluster step={step} isFolded={false} />}

@@ -1,4 +1,3 @@
-import './whatIf.css';
 import { useMemo } from 'react';
 import { useOrreryState } from '../../../hooks/useOrrery';
 import { hasConsole } from '../../../store/actionSelectors';
@@ -33,7 +32,7 @@ export default function WhatIfChoices({
   const labels = lessonTexts[lang];
   if (choices.length === 0 && !canType) return null;
   return (
-    <fieldset className="what-if-choices">
+    <fieldset>
       <legend>{labels.whatIfChoices}</legend>
       {choices.map((choice) => (
         <button

@@ -15,19 +15,22 @@ import {
 } from 'react';
 import { useStore } from 'zustand';
 import { useKeyboard } from '../../../../hooks/keymap';
+import { lazyComponent } from '../../../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../../../hooks/useOrrery';
 import { useSize } from '../../../../hooks/useSize';
 import type { FigureProps } from '../../../../hooks/viewProps';
-import type { Size } from '../../../../scenario/format/size';
 import type { Experiment } from '../../../../scenario/format/types';
 import { logError } from '../../../../store/logError';
 import { SceneFigure } from '../../../../views/SceneFigure';
 import { fitStage, getInsetBounds } from '../../../../viz/figureStage';
-import { findFigureRect } from '../figureRects';
 import { LessonHandles } from '../LessonHandles';
 import { LessonStage } from '../LessonStage';
 import { lessonTexts } from '../lessonTexts';
 import type { TrialFilm } from './useTrialFilm';
+
+const ThingCard = lazyComponent(async () => ({
+  default: (await import('../../../stage/ThingCard')).ThingCard,
+}));
 
 interface Props extends Pick<FigureProps, 'controls' | 'onControl'> {
   readonly experiment: Pick<Experiment, 'figure' | 'show' | 'goals'>;
@@ -93,12 +96,7 @@ export function ExperimentFigure({
       )}
       <div aria-live="polite">
         {fitted && selection !== null && (
-          <ReasonCard
-            entity={selection}
-            figureRef={figureRef}
-            size={fitted.stage}
-            onClose={() => onSelect(null)}
-          />
+          <ReasonCard entity={selection} figureRef={figureRef} onClose={() => onSelect(null)} />
         )}
       </div>
       {(film.status === 'computing' || (film.status === 'set' && film.isStale)) && <RunProgress />}
@@ -109,39 +107,20 @@ export function ExperimentFigure({
 interface CardProps {
   readonly entity: string;
   readonly figureRef: RefObject<HTMLElement | null>;
-  readonly size: Size;
   readonly onClose: () => void;
 }
 
-/**
- * Shows the clicked mark's label in the opposite half of the picture, so the mark stays visible.
- */
-function ReasonCard({
-  entity,
-  figureRef: { current: figure },
-  size,
-  onClose,
-}: CardProps): ReactElement {
-  const lang = useOrreryState(({ view }) => view.lang);
+/** Shows the clicked mark's label. */
+function ReasonCard({ entity, figureRef: { current: figure }, onClose }: CardProps): ReactElement {
   const marks = [...(figure?.querySelectorAll('[data-entity][aria-label]') ?? [])];
   const label = marks
     .find((mark) => mark.getAttribute('data-entity') === entity)
     ?.getAttribute('aria-label');
-  const { x = 0, y = 0, width = 0, height = 0 } = findFigureRect(figure, entity) ?? {};
-  const side = y + height / 2 > size.height / 2 ? 'top' : 'bottom';
   useKeyboard(({ key }) => key === 'Escape' || null, onClose, true, 'first');
   return (
-    <div
-      className="why-card"
-      style={{ [side]: 8, left: `clamp(8px, ${x + width / 2}px - 160px, 100% - 328px)` }}
-    >
+    <ThingCard id={entity} onClose={onClose}>
       <p>{label}</p>
-      <p className="why-links">
-        <button type="button" className="link" onClick={onClose}>
-          {lessonTexts[lang].closeCard}
-        </button>
-      </p>
-    </div>
+    </ThingCard>
   );
 }
 

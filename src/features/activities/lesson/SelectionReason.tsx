@@ -1,11 +1,10 @@
-import { type RefObject, useEffect, useLayoutEffect, useState } from 'react';
+import { type RefObject, useEffect } from 'react';
 import { getPowerAction } from '../../../actions/powerButtons';
 import { findTermForEntity } from '../../../components/glossaryMatching';
 import { describeRefusal } from '../../../explain/refusalTexts';
 import { lazyComponent } from '../../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { useRunQuery } from '../../../hooks/useRunQuery';
-import type { Size } from '../../../scenario/format/size';
 import type { ExplanationValues } from '../../../sim/kube/contract/explanation';
 import { getActionObstacle } from '../../../store/actionSelectors';
 import { logError } from '../../../store/logError';
@@ -13,9 +12,9 @@ import { findClient, getLastOperationSelection, getMembers } from '../../../stor
 import { select } from '../../../store/store';
 import { isPresented } from '../../../store/view';
 import { whyTexts } from '../../../views/cards/whyTexts';
-import type { Area } from '../../../viz/geometry';
+import { describeThing } from '../../../views/things/describeThing';
 import type { Queries } from '../../../worker/protocol/types';
-import { findFigureRect } from './figureRects';
+import { ThingCard } from '../../stage/ThingCard';
 import { useCanTouch } from './LessonHandles';
 import { useActiveQuestion, useLessonContext, useLessonPlaybackState } from './lessonContext';
 import { lessonTexts } from './lessonTexts';
@@ -25,11 +24,10 @@ const WhatIfChoices = lazyComponent(() => import('./WhatIfChoices'));
 interface Props {
   readonly selection: string;
   readonly figureRef: RefObject<HTMLElement | null>;
-  readonly size: Size;
 }
 
-/** A popover that gives one reason for an entity's state, with a link to its details in Explore. */
-export default function LessonCard({ selection, figureRef, size }: Props) {
+/** Gives one reason for the state of a lesson's pressed thing. Its details are in Explore. */
+export default function SelectionReason({ selection, figureRef }: Props) {
   const { store, session, containerRef } = useOrrery();
   const { lessonPlayback, lessonNavigation } = useLessonContext();
   const lang = useOrreryState(({ view }) => view.lang);
@@ -64,23 +62,10 @@ export default function LessonCard({ selection, figureRef, size }: Props) {
         ) ?? selection);
   });
   const answer = useRunQuery('explain', hasArrived ? { selection: subject } : null).data;
-  const [placement, setPlacement] = useState<{ card: Pick<Area, 'x' | 'y'>; line: string } | null>(
-    null,
-  );
-  useLayoutEffect(() => {
-    const { current } = figureRef;
-    if (current === null) return;
-    // After a return from Explore, the card mounts before the figure.
-    const observer = new MutationObserver(measure);
-    function measure(): void {
-      const target = findFigureRect(current, selection);
-      if (target !== null) observer.disconnect();
-      setPlacement(target === null ? null : placeCardBeside(target, size));
-    }
-    observer.observe(current, { childList: true, subtree: true });
-    measure();
-    return () => observer.disconnect();
-  }, [figureRef, selection, size]);
+  const thingName = useOrreryState(({ instant: { objects }, run }) => {
+    const cluster = run?.input.scenario.cluster;
+    return cluster && describeThing(selection, { objects, cluster, lang, panel: undefined })?.name;
+  });
   // If no decision explains the entity, the card shows its accessible label.
   const label = figureRef.current
     ?.querySelector(`[data-entity="${selection}"]`)
@@ -107,7 +92,6 @@ export default function LessonCard({ selection, figureRef, size }: Props) {
     lessonNavigation.tryOut([getPowerAction(target, false)]).catch(logError);
   }
   if (answer === undefined) return null;
-  const labels = lessonTexts[lang];
   const whyLabels = whyTexts[lang];
   // kubectl also omits the default namespace.
   const shortName = selection.slice(selection.indexOf('/') + 1).replace(/^default\//, '');
@@ -120,9 +104,6 @@ export default function LessonCard({ selection, figureRef, size }: Props) {
         typeof value === 'string' ? getDisplayName(value) : value,
       ]),
     );
-  const name = getDisplayName(
-    /^(container|file)\//.test(selection) ? selection.replace(/.*\//, '') : shortName,
-  );
   // Explaining a pod's placement needs scores, which have their own lessons.
   const mayExplain = topic === 'scheduler' || !selection.startsWith('pod/');
   const explanation = mayExplain && !isTerminating ? answer : null;
@@ -132,75 +113,37 @@ export default function LessonCard({ selection, figureRef, size }: Props) {
       : whyLabels.sentence[explanation.code](withDisplayNames(explanation.values));
   const reason = explanation === null ? null : pickMainReason(explanation.reasons, shortName);
   const term = explanation === null ? findTermForEntity(selection) : null;
+  // A link, a zone or an empty slot has no details to show.
+  const hasDetails = selection.includes('/') && !/^(zone|about)\//.test(selection);
   return (
-    <>
-      {placement !== null && placement.line !== '' && (
-        <svg className="lines" width={size.width} height={size.height} aria-hidden="true">
-          <path d={placement.line} className="to-card" />
-        </svg>
-      )}
-      <section
-        className="why-card"
-        aria-label={name}
-        aria-live="polite"
-        style={
-          placement === null
-            ? undefined
-            : {
-                left: placement.card.x,
-                top: placement.card.y,
-                // A tall card moves up until it ends inside the figure.
-                translate: `0 min(0px, ${size.height - placement.card.y}px - 100%)`,
-              }
-        }
-      >
-        {sentence !== term?.name[lang] && (
-          <p>
-            {sentence.startsWith(name) ? (
-              <>
-                <b>{name}</b>
-                {sentence.slice(name.length)}
-              </>
-            ) : (
-              sentence
-            )}
-          </p>
-        )}
-        {reason !== null && (
-          <p>
-            {reason.who} {whyLabels.reason[reason.code](reason.values, reason.refusal)}
-          </p>
-        )}
-        {term !== null && (
-          <p>
-            <b>{term.name[lang]}</b> {term.definition[lang]}
-          </p>
-        )}
-        {canTry && isTeaching && (
-          <WhatIfChoices id={selection} except={stoppableMember ? 'stop' : ''} />
-        )}
-        <p className="why-links">
-          {stoppableMember !== null && !hasPowerButton && (
-            <button type="button" className="link" onClick={() => stopMember(stoppableMember)}>
-              {labels.whatIf}
-            </button>
-          )}
-          {/* A link, a zone or an empty slot has no details to show. */}
-          {selection.includes('/') && !/^(zone|about)\//.test(selection) && (
-            <button
-              type="button"
-              className="link"
-              onClick={() => lessonNavigation.explore(selection)}
-            >
-              {labels.inspect(selection.startsWith('event/') ? '' : name)}
-            </button>
-          )}
-          <button type="button" className="link" onClick={() => select(store, null)}>
-            {labels.closeCard}
-          </button>
+    <ThingCard
+      id={selection}
+      name={titles?.[selection]?.[lang] ?? thingName}
+      onDetails={hasDetails ? () => lessonNavigation.explore(selection) : undefined}
+      onClose={() => select(store, null)}
+    >
+      {sentence !== term?.name[lang] && <p>{sentence}</p>}
+      {reason !== null && (
+        <p>
+          {reason.who} {whyLabels.reason[reason.code](reason.values, reason.refusal)}
         </p>
-      </section>
-    </>
+      )}
+      {term !== null && (
+        <p>
+          <b>{term.name[lang]}</b> {term.definition[lang]}
+        </p>
+      )}
+      {canTry && isTeaching && (
+        <WhatIfChoices id={selection} except={stoppableMember ? 'stop' : ''} />
+      )}
+      {stoppableMember !== null && !hasPowerButton && (
+        <div>
+          <button type="button" className="btn" onClick={() => stopMember(stoppableMember)}>
+            {lessonTexts[lang].whatIf}
+          </button>
+        </div>
+      )}
+    </ThingCard>
   );
 }
 
@@ -224,30 +167,4 @@ function pickMainReason(reasons: Reasons, name: string) {
           .join(', ')
       : String(main.values.member ?? name);
   return { who, code: main.code, values: main.values, refusal: main.refusal };
-}
-
-const CARD = { width: 320, height: 144, gap: 44, edge: 32 };
-
-/**
- * Places the card to the right of the target, or to its left if there is no space. On a phone, CSS
- * positions it.
- */
-function placeCardBeside(
-  target: Area,
-  { width, height }: Size,
-): { card: { x: number; y: number }; line: string } | null {
-  if (width < 640) return null;
-  const right = target.x + target.width + CARD.gap;
-  const isRight = right + CARD.width + 16 <= width;
-  const x = isRight ? right : Math.max(16, target.x - CARD.gap - CARD.width);
-  const y = Math.min(
-    Math.max(CARD.edge, target.y - CARD.height + target.height / 4),
-    height - CARD.height - CARD.edge,
-  );
-  const from = isRight ? x : x + CARD.width;
-  const edge = isRight ? target.x + target.width : target.x;
-  const middle = { x: target.x + target.width / 2, y: target.y + target.height / 2 };
-  // Ends on the rim of a round target, and close enough to the edge of any other.
-  const to = { x: middle.x + (edge - middle.x) * 0.7, y: middle.y - (target.height / 2) * 0.7 };
-  return { card: { x, y }, line: `M${from} ${y + CARD.height * 0.8}L${to.x} ${to.y}` };
 }
