@@ -152,7 +152,7 @@ test('2.2.2, 4.1.3: a scene can be paused, and its sentence and question are eac
   await holdMotion(page);
   await open(page, '#/s/minority-leader?step=2&e=8&lang=en');
   const announced = await recordAnnouncements(page);
-  await page.getByRole('button', { name: /^Step 3/ }).click();
+  await page.getByRole('radio', { name: /^Step 3/ }).click();
   await expect(page.locator('.step-text p')).toHaveAttribute('data-step', '3');
   await page.getByRole('button', { name: 'Pause' }).click();
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
@@ -466,7 +466,7 @@ for (const id of new Set(['minority-leader', ...pickLessonPerFigure()]))
     async ({ page }) => {
       await page.setViewportSize({ width: 320, height: 256 });
       await openWithReducedMotion(page, `#/s/${id}?lang=en`);
-      const asks = page.locator('.track button:has(em)').first();
+      const asks = page.locator('.story-marks [title$="question"]').first();
       await asks.dispatchEvent('click');
       await expect(page.locator('[data-spoken]')).toContainText('You can answer');
       const covered = await page.evaluate(() => {
@@ -488,7 +488,7 @@ test('1.4.10: a phone with a short window shows the sentence and every option at
 }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await openWithReducedMotion(page, '#/s/quorum-loss?lang=en');
-  await page.locator('.track button:has(em)').first().dispatchEvent('click');
+  await page.locator('.story-marks [title$="question"]').first().dispatchEvent('click');
   const edge = async (selector: string, side: 'top' | 'bottom') =>
     page
       .locator(selector)

@@ -28,7 +28,7 @@ test.describe('on a phone held sideways', () => {
     await expect(page.locator('[data-option]').last()).toBeInViewport({
       ratio: 0.99,
     });
-    await page.locator('.track button').last().dispatchEvent('click');
+    await page.locator('.story-marks button').last().dispatchEvent('click');
     const next = String(await page.locator('.next-lesson b').textContent());
     await page.keyboard.press('PageDown');
     await expect(page.locator('h1')).toContainText(next);

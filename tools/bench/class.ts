@@ -195,7 +195,7 @@ async function createRelay(broker: string) {
 const STEP_WATCHER_SCRIPT = `
   addEventListener('keydown', () => { window.pressedAt = Date.now(); }, true);
   window.moved = () => new Promise((resolve) => {
-    const said = () => document.querySelector('.track [aria-current]')?.ariaLabel;
+    const said = () => document.querySelector('.story-marks [aria-checked=true]')?.title;
     const before = said();
     const look = () => (said() === before ? requestAnimationFrame(look) : resolve(Date.now()));
     look();

@@ -1,15 +1,13 @@
-import './track.css';
-import { type ReactNode, useEffect, useMemo, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { lazyComponent } from '../../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { isFoundRun } from '../../session/playback/lessonSteps';
-import { buildSegments, findSegmentIndex } from '../../session/playback/trackSegments';
 import { FrameFooter } from '../../tools/activity/FrameFooter';
-import { ProgressBar } from '../../tools/activity/ProgressBar';
 import { useAwaitedGesture } from './awaitedGesture';
 import { useActiveQuestion, useLessonContext, useLessonPlaybackState } from './lessonContext';
 import { lessonTexts } from './lessonTexts';
-import { getStepRange, isAtPartEdge } from './stepRange';
+import { StepTrack } from './StepTrack';
+import { isAtPartEdge } from './stepRange';
 import { useNextStop } from './useNextStop';
 
 const TaskLink = lazyComponent(() => import('./TaskLink'));
@@ -18,59 +16,6 @@ interface Props {
   readonly aside?: ReactNode;
   /** The forward button makes the awaited gesture, and has its words. */
   readonly hasGestureButton?: boolean;
-}
-
-/** In a talk, whose chapters take the place of the track, only the step's number is shown. */
-export function StepTrack() {
-  const labels = lessonTexts[useOrreryState(({ view }) => view.lang)];
-  const scenario = useOrreryState(({ run }) => run?.input.scenario);
-  const step = useLessonPlaybackState((playback) => playback.step);
-  const { lessonNavigation } = useLessonContext();
-  const part = useOrreryState(({ view: { talk } }) => talk?.parts[talk.index]);
-  const segments = useMemo(() => {
-    const all = buildSegments(scenario?.lesson ?? [], scenario?.summary != null);
-    if (scenario === undefined || part?.target !== scenario.id) return all;
-    const [first, last] = getStepRange(scenario, part);
-    return all.slice(findSegmentIndex(all, first), findSegmentIndex(all, last) + 1);
-  }, [scenario, part]);
-  const currentSegment = findSegmentIndex(segments, step);
-  const place = (
-    <span className="place">
-      {step >= 0 && labels.position(currentSegment + 1, segments.length)}
-    </span>
-  );
-  if (part !== undefined) return place;
-  return (
-    <>
-      <nav className="track" aria-label={labels.track}>
-        {segments.map((segment, i) => (
-          <button
-            key={segment.step}
-            type="button"
-            className={i < currentSegment ? 'done' : i === currentSegment ? 'now' : ''}
-            aria-current={i === currentSegment ? 'step' : undefined}
-            aria-label={labels.goTo(i + 1, segment.hasQuestion)}
-            onClick={() => lessonNavigation.goTo(segment.step)}
-          >
-            {i === currentSegment ? <StepProgress /> : <i />}
-            {segment.hasQuestion && <em aria-hidden="true">?</em>}
-          </button>
-        ))}
-      </nav>
-      {place}
-      <ProgressBar count={segments.length} current={currentSegment} />
-    </>
-  );
-}
-
-/** Shows how much of the step has played. */
-function StepProgress() {
-  const fraction = useLessonPlaybackState(({ scenePlayback, millis, state }) =>
-    scenePlayback === null || state === 'over'
-      ? 1
-      : Math.min(1, millis / scenePlayback.timing.totalMillis),
-  );
-  return <i style={{ '--passed': `${100 * fraction}%` } as React.CSSProperties} />;
 }
 
 /**

@@ -1,18 +1,15 @@
 import { type ReactNode, useState } from 'react';
 import { MenuButton } from '../../../components/Dropdown';
 import { lazyComponent } from '../../../hooks/lazyModule';
-import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
-import { changeView } from '../../../store/store';
-import { getStoryRate } from '../../../store/storyRate';
+import { useOrreryState } from '../../../hooks/useOrrery';
 import { BatchNotice } from '../../session/notices/BatchNotice';
 import { Header } from '../../stage/Header';
 import { useLessonContext } from './lessonContext';
 import { lessonTexts } from './lessonTexts';
+import { LessonSpeed } from './StepTrack';
 
 const SourceDialog = lazyComponent(() => import('./SourceDialog'));
 const ScenarioWarnings = lazyComponent(() => import('../../session/notices/ScenarioWarnings'));
-
-const SPEEDS = [0.5, 1, 2];
 
 /** The shared header, with a lesson's ways into its run and its source. */
 export function LessonBar({ more }: { readonly more?: ReactNode }) {
@@ -36,7 +33,7 @@ export function LessonBar({ more }: { readonly more?: ReactNode }) {
               {labels.explore} <kbd>E</kbd>
             </MenuButton>
             {more}
-            <SpeedButtons />
+            <LessonSpeed />
             <MenuButton onClick={() => setSourceOpen(true)}>{labels.source}</MenuButton>
           </>
         }
@@ -46,21 +43,4 @@ export function LessonBar({ more }: { readonly more?: ReactNode }) {
       <BatchNotice />
     </>
   );
-}
-
-/** The speed is the workspace's, so it also holds in a step's what-if. */
-function SpeedButtons() {
-  const { store } = useOrrery();
-  const labels = lessonTexts[useOrreryState(({ view }) => view.lang)];
-  const speed = useOrreryState(getStoryRate);
-  const normal = useOrreryState(({ run }) => run?.input.scenario.rate ?? 1);
-  return SPEEDS.map((option) => (
-    <MenuButton
-      key={option}
-      aria-pressed={option === speed}
-      onClick={() => changeView(store, { rate: option * normal })}
-    >
-      {labels.speed} {option}×
-    </MenuButton>
-  ));
 }

@@ -3,7 +3,6 @@ import type { Lang } from '../../../i18n/text';
 /** English and Korean texts for the lesson page. */
 const en = {
   lessons: 'Lessons',
-  speed: 'Speed',
   explore: 'Explore',
   otherLang: '한국어',
   position: (number: number, total: number) => `${number} of ${total}`,
@@ -47,7 +46,6 @@ const en = {
 
 const ko: typeof en = {
   lessons: '레슨',
-  speed: '속도',
   explore: '탐색',
   otherLang: 'English',
   position: (number, total) => `${number} / ${total}`,

@@ -1,24 +1,32 @@
-/** A story's marks in one row, which scrolls to the current one. It is one Tab stop. */
+/**
+ * The marks of a story or of a lesson's steps in one row, which scrolls to the current one. It is
+ * one Tab stop.
+ */
 
-import { type KeyboardEvent, type ReactElement, useEffect } from 'react';
+import './story.css';
+import { type Key, type KeyboardEvent, type ReactElement, useEffect } from 'react';
 import { getArrowDirection } from '../../../hooks/arrowNavigation';
 import { useSize } from '../../../hooks/useSize';
-import { getMarkKey, type StoryMark } from './storyMarks';
+import type { StoryMark } from './storyMarks';
 
 /** The marks drawn on each side of the current one. A lab can have thousands. */
 const MAX_NEIGHBORS = 80;
 /** No mark takes more pixels than this in story.css. */
 const MAX_MARK_WIDTH = 48;
 
-export interface MarksProps {
-  readonly marks: readonly StoryMark[];
+export interface MarksProps<Mark> {
+  readonly marks: readonly Mark[];
   readonly current: number;
   readonly label: string;
-  getText(mark: StoryMark): string;
-  onChoose(mark: StoryMark): void;
+  getKey(mark: Mark): Key;
+  getText(mark: Mark): string;
+  onChoose(mark: Mark): void;
 }
 
-export function MarkRow({ marks, current, label, getText, onChoose }: MarksProps): ReactElement {
+export function MarkRow<Mark extends Pick<StoryMark, 'actor'>>(
+  props: MarksProps<Mark>,
+): ReactElement {
+  const { marks, current, label, getKey, getText, onChoose } = props;
   const [row, size] = useSize<HTMLDivElement>();
   const isCrowded = size !== null && marks.length * MAX_MARK_WIDTH > size.width;
   // biome-ignore lint/correctness/useExhaustiveDependencies: each of these moves the current mark
@@ -31,7 +39,7 @@ export function MarkRow({ marks, current, label, getText, onChoose }: MarksProps
         return (
           // biome-ignore lint/a11y/useSemanticElements: unlike an input, the checked one can be pressed again
           <button
-            key={getMarkKey(mark)}
+            key={getKey(mark)}
             type="button"
             role="radio"
             aria-checked={index === current}

@@ -44,6 +44,7 @@ export default function StorySteps({ story, isShort }: StoryStepsProps): ReactEl
   const shared = {
     marks,
     current,
+    getKey: getMarkKey,
     getText: (mark: StoryMark) => describeMark(mark, context, scenario),
   };
   function choose(mark: StoryMark): void {
@@ -72,13 +73,14 @@ export default function StorySteps({ story, isShort }: StoryStepsProps): ReactEl
   );
 }
 
-function SentenceList({ marks, current, label, getText, onChoose }: MarksProps): ReactElement {
+function SentenceList(props: MarksProps<StoryMark>): ReactElement {
+  const { marks, current, label, getKey, getText, onChoose } = props;
   const list = useRef<HTMLOListElement>(null);
   useEffect(() => list.current?.querySelector<HTMLElement>('[aria-current]')?.focus(), []);
   return (
     <ol ref={list} className="story-list" aria-label={label}>
       {marks.map((mark, i) => (
-        <li key={getMarkKey(mark)}>
+        <li key={getKey(mark)}>
           <button
             type="button"
             aria-current={i === current ? 'step' : undefined}

@@ -11,10 +11,10 @@ import { findTrial } from '../../../../store/lessonSteps';
 import { getPlayedSetting, isInNewCase } from '../../../../store/linkedTrial';
 import { findVotedControl, isLeadingClass } from '../../../tools/activity/controlVote';
 import type { FrameButton } from '../../../tools/activity/FrameFooter';
-import { StepTrack } from '../Controls';
 import { LessonContext, useLessonContext } from '../lessonContext';
 import { recordNewCaseOutcome } from '../lessonMisses';
 import { lessonTexts } from '../lessonTexts';
+import { StepTrack } from '../StepTrack';
 import { isAtPartEdge } from '../stepRange';
 import {
   findClosingTrial,

@@ -99,7 +99,7 @@ describe('the table of settings', () => {
   test('is filled by "Show me", whose win the summary does not call the student’s', async () => {
     const { find, click } = await renderLesson('s=try-it&set=request.2,limit.8,show');
     await waitUntil(() => expect(readCells().filter(Boolean)).toHaveLength(6));
-    await click('.track [aria-label="Step 4"]');
+    await click('.story-marks [title="Step 4"]');
     await waitUntil(() =>
       expect(find('.summary-result')?.textContent).toMatch(/^A solution: Request:\s2 .* → placed/),
     );
