@@ -91,8 +91,11 @@ export function findStatechartOfShape({
   readonly id: string;
   readonly states: readonly string[];
 }): Statechart | undefined {
+  // Only a folded chart is asked for without states.
+  const sourceId = states.length === 0 ? (FOLDED_CHART_SOURCES[id] ?? id) : id;
   return STATECHARTS.find(
-    ({ definition }) => definition.id === id && states.every((path) => path in definition.states),
+    ({ definition }) =>
+      definition.id === sourceId && states.every((path) => path in definition.states),
   );
 }
 

@@ -30,7 +30,7 @@ test('every statechart of the simulation is listed under an id of its own', () =
 });
 
 test('every statechart beside a picture is found by its id alone', () => {
-  for (const id of FOLDED_CHART_IDS) expect(findStatechartOfShape({ id, states: [] })?.id).toBe(id);
+  expect(FOLDED_CHART_IDS.filter((id) => !findStatechartOfShape({ id, states: [] }))).toEqual([]);
 });
 
 /** Returns the next-state function of the runner that the simulation uses for this statechart. */
