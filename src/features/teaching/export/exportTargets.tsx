@@ -11,7 +11,8 @@ import { NUMBERS_LOADERS } from '../../../views/figureLoaders';
 import { captureSvgImage, type SvgImage, toPng } from '../../../viz/capture/domToSvg';
 import { getOpenLesson } from '../../activities/lesson/lessonContext';
 import { buildSharedLink } from '../../session/links/sharedLink';
-import { buildHandout, printHandout, toStandaloneHtml } from './handout';
+import { buildHandout, toStandaloneHtml } from './handout';
+import { printHandout } from './handoutPaper';
 import { type LessonScript, LessonSlide, withExperimentFilms } from './lessonSlides';
 import { createOffscreenRenderer, type ExportJob } from './offscreen';
 import {

@@ -5,6 +5,7 @@ import { renderTag } from '../../../viz/capture/boxToSvg';
 import { captureSvgContent, embedFonts } from '../../../viz/capture/domToSvg';
 import { escapeHtml } from '../../../viz/escapeHtml';
 import { findMatchingVariant } from '../../../worker/lessons/narration';
+import type { RealBlock } from '../../../worker/protocol/types';
 import { lessonTexts } from '../../activities/lesson/lessonTexts';
 import { getKeyframeTimes } from '../../activities/lesson/sceneStops';
 import { type BlockLabel, formatTerms, summaryTexts } from '../../activities/lesson/summaryTexts';
@@ -12,6 +13,7 @@ import { isLocalUrl, MAX_QR_CHARS } from '../../session/links/sharedLink';
 import { getStepPosition } from '../../session/playback/trackSegments';
 import { encodeQrPath } from '../../tools/share/QrCode';
 import looks from './handout.css?inline';
+import { countPages, PAGE_RULE } from './handoutPaper';
 import {
   type LessonScript,
   type ScriptQuestion,
@@ -23,7 +25,7 @@ import { exportTexts } from './texts';
 
 /**
  * A printed lesson has one picture per clause; clauses that become true together share one. A page
- * ends with a question and the next opens with the run's answer; explanations are on the last page.
+ * ends with a question and the next opens with the run's answer; explanations are at the end.
  * The markup is a string, shared by printing and the HTML file, and all scenario text goes through
  * `escapeHtml`.
  */
@@ -37,14 +39,31 @@ export interface Handout {
 }
 
 /**
- * Two pictures per row, or one across the page. With the projector style, 18 px text prints at 6 or
- * 8 pt.
+ * Two pictures per row, or one beside its sentence. With the projector style, 18 px text prints at
+ * 6 pt.
  */
 const PICTURE_SIZES = {
   beside: { width: 700, height: 520 },
   below: { width: 1024, height: 440 },
 } as const;
 const PICTURE_PADDING = 24;
+
+/** Two sheets, printed on both sides. */
+const MAX_PAGES = 4;
+/** What a handout gives up, in this order, until it fits. */
+const SAVINGS = [
+  // A step keeps only its last picture.
+  'clausePictures',
+  // A command's output keeps the lines that the lesson marks.
+  'unmarkedLines',
+  // The answers follow the last step, instead of beginning a page.
+  'answersPage',
+  // Only questions end a page.
+  'experimentPages',
+  // "In a real cluster" keeps its commands.
+  'outputs',
+] as const;
+type Savings = ReadonlySet<(typeof SAVINGS)[number]>;
 
 interface HandoutPanel {
   /** The step number shown to the user. */
@@ -70,9 +89,36 @@ export async function buildHandout(
   { prefix = '', hasKey = true }: HandoutOptions = {},
 ): Promise<Handout> {
   const script = withExperimentFilms(solved, 'posed');
+  const { scenario, lang } = script;
+  const { panels, styles, charsByFont } = await renderPanels(script, job, prefix);
+  function compose(savings: Savings, withKey: boolean): Handout {
+    const markup = renderLesson(script, panels, { url, savings, hasKey: withKey });
+    const title = scenario.title[lang];
+    return finishHandout({ title, lang, markup, styles, charsByFont: new Map(charsByFont) });
+  }
+  // The key always counts, so that the students' copy has the same pictures as the instructor's.
+  const savings = new Set<(typeof SAVINGS)[number]>();
+  for (const saving of SAVINGS) {
+    if ((await countPages(compose(savings, true))) <= MAX_PAGES) break;
+    savings.add(saving);
+  }
+  return compose(savings, hasKey);
+}
+
+interface LessonOptions {
+  readonly url: string;
+  readonly savings: Savings;
+  readonly hasKey: boolean;
+}
+
+function renderLesson(
+  script: LessonScript,
+  clausePanels: readonly (readonly HandoutPanel[])[],
+  { url, savings, hasKey }: LessonOptions,
+): string {
   const { scenario, lang, steps, figure } = script;
   const labels = exportTexts[lang].handoutPage;
-  const { panels, styles, charsByFont } = await renderPanels(script, job, prefix);
+  const panels = savings.has('clausePictures') ? clausePanels.map(keepLastPanel) : clausePanels;
   const questions = steps.flatMap(({ scriptQuestion, film }) => (film && scriptQuestion) ?? []);
   const getQuestionTitle = (question: ScriptQuestion) =>
     labels.question(questions.indexOf(question) + 1);
@@ -84,6 +130,8 @@ export async function buildHandout(
   }
 
   const pages: string[][] = [[]];
+  /** Where the pictures after the page's latest question begin. */
+  let rowsStart = 0;
   for (const { index, scriptQuestion, experiment } of steps.filter(({ film }) => film !== null)) {
     const page = pages.at(-1) ?? [];
     page.push(
@@ -98,13 +146,14 @@ export async function buildHandout(
       : scriptQuestion && renderQuestion(getQuestionTitle(scriptQuestion), scriptQuestion, script);
     if (asked === null) continue;
     // Keep a question with the last row of pictures: beside one, or below two.
+    const pictureCount = page.length - rowsStart;
     const row = page.splice(
-      figure.choicesPlacement === 'beside' && page.length % 2 === 0 ? -2 : -1,
+      figure.choicesPlacement === 'beside' && pictureCount % 2 === 0 ? -2 : -1,
     );
     page.push(html('div.asking', ...row, asked));
-    pages.push([]);
+    if (!experiment || !savings.has('experimentPages')) pages.push([]);
+    rowsStart = pages.at(-1)?.length ?? 0;
   }
-  const title = scenario.title[lang];
   const sections = pages
     .filter((page) => page.length > 0)
     .map((page) => html('section', html(`div.stills ${figure.choicesPlacement}`, ...page)));
@@ -122,21 +171,33 @@ export async function buildHandout(
       ),
     );
   }
-  const review = renderReview(script);
+  const ending = renderReview(script, savings) + renderFooter(script, url);
+  // The answers never share a page with a question.
+  const follows = savings.has('answersPage') && rowsStart === 0 && pages.at(-1)?.length !== 0;
   const closing =
     answerKey.length > 0
-      ? html('section', text('h2', labels.answers), ...answerKey, review, renderFooter(script, url))
-      : review + renderFooter(script, url);
-  const markup = [
+      ? html(
+          follows ? 'section.follows' : 'section',
+          text('h2', labels.answers),
+          ...answerKey,
+          ending,
+        )
+      : ending;
+  return [
     html(
       'header',
-      text('h1', title),
+      text('h1', scenario.title[lang]),
       text('p', hasKey && questions.length > 0 ? labels.instructions : 'Orrery'),
     ),
     ...sections,
     hasKey ? closing : renderFooter({ takeaway: '', lang }, url),
   ].join('\n');
-  return finishHandout({ title, lang, markup, styles, charsByFont });
+}
+
+/** The picture at a step's end, with all of the step's clauses. */
+function keepLastPanel(panels: readonly HandoutPanel[]): HandoutPanel[] {
+  const currentText = panels.map((panel) => panel.currentText).join(' ');
+  return panels.slice(-1).map((panel) => ({ ...panel, earlierText: '', currentText }));
 }
 
 /** A table that is never split across pages. */
@@ -241,8 +302,8 @@ async function renderPanels(script: LessonScript, job: ExportJob, prefix: string
   const total = script.steps.flatMap(({ film }) =>
     film === null ? [] : getKeyframeTimes(film),
   ).length;
-  // Crop slightly, because printers draw a hairline where backgrounds share an edge.
-  const viewBox = `2 2 ${size.width - 4} ${size.height - 4}`;
+  // Crop the padding in part, and every edge, because printers draw a hairline where backgrounds share an edge.
+  const viewBox = `12 2 ${size.width - 24} ${size.height - 4}`;
   const charsByFont = new Map<string, string>();
   const classes = new Map<string, string>();
   const styleToClass = (_: string, style: string) =>
@@ -371,7 +432,10 @@ function renderAnswer(
 }
 
 /** "In a real cluster" and the summary. They follow the answers, which they would give away. */
-function renderReview({ scenario, steps, lang, formatSummaryText }: LessonScript): string {
+function renderReview(
+  { scenario, steps, lang, formatSummaryText }: LessonScript,
+  savings: Savings,
+): string {
   const labels = summaryTexts[lang];
   const { terms = [], references = [], misconception } = scenario.summary ?? {};
   const renderPart = (heading: string, items: readonly string[]) =>
@@ -381,8 +445,9 @@ function renderReview({ scenario, steps, lang, formatSummaryText }: LessonScript
       real
         .filter((block) => block.label === label)
         .map(({ heading, title, command, lines }) => {
-          const rows = lines.map((line) =>
-            line.isMarked ? text('b', line.text) : escapeHtml(line.text),
+          const shown = savings.has('outputs') && command ? [] : lines;
+          const rows = (savings.has('unmarkedLines') ? keepMarkedLines(shown) : shown).map(
+            (line) => (line.isMarked ? text('b', line.text) : escapeHtml(line.text)),
           );
           return html(
             'div.real',
@@ -412,6 +477,21 @@ function renderReview({ scenario, steps, lang, formatSummaryText }: LessonScript
       claim ? [text('p', `“${claim}” ${labels.inFact} ${correction}`)] : [],
     ),
   ].join('');
+}
+
+/** Of an output without marks, so many lines stay. */
+const UNMARKED_LINE_COUNT = 3;
+
+/** Keeps the first line, which heads a table, and the marked lines. `…` stands for the others. */
+function keepMarkedLines(lines: RealBlock['lines']): RealBlock['lines'] {
+  const keptCount = lines.some(({ isMarked }) => isMarked) ? 1 : UNMARKED_LINE_COUNT;
+  const isKept = (index: number) => index < keptCount || lines[index]?.isMarked === true;
+  return lines.flatMap((line, i) => {
+    // A single line takes no more room than its `…`.
+    const isAlone = isKept(i - 1) && (isKept(i + 1) || i === lines.length - 1);
+    if (isKept(i) || isAlone) return line;
+    return isKept(i - 1) ? { ...line, text: '…' } : [];
+  });
 }
 
 /** A link too long for a QR code is also too long to type, so it is only clickable. */
@@ -452,9 +532,6 @@ function text(selector: string, content: string): string {
   return html(selector, escapeHtml(content));
 }
 
-/** No paper size is set; the margins suit both A4 and Letter. */
-const PAGE_RULE = '@page{margin:14mm 15mm}';
-
 /** Returns a single HTML file with embedded fonts, which fetches nothing and runs no scripts. */
 export async function toStandaloneHtml({
   title,
@@ -472,40 +549,4 @@ export async function toStandaloneHtml({
     html('style', PAGE_RULE, 'body{margin:0}', styles, await embedFonts(charsByFont)),
   ];
   return `<!doctype html>\n${renderTag('html', { lang }, html('head', ...head) + html('body', markup))}\n`;
-}
-
-/**
- * Opens the print dialog. The page prints the handout until `signal` is aborted, because
- * `window.print()` does not block in every browser.
- */
-export async function printHandout(
-  { markup, styles, charsByFont }: Handout,
-  signal: AbortSignal,
-): Promise<void> {
-  // Hidden content does not trigger font loading.
-  await Promise.all(
-    [...charsByFont].map(([family, chars]) => document.fonts.load(`1em ${family}`, chars)),
-  );
-  signal.throwIfAborted();
-  const createStyleSheet = (rules: string) => {
-    const sheet = new CSSStyleSheet();
-    sheet.replaceSync(rules);
-    return sheet;
-  };
-  const container = Object.assign(document.createElement('div'), { id: 'handout' });
-  const shadowRoot = container.attachShadow({ mode: 'open' });
-  shadowRoot.adoptedStyleSheets = [createStyleSheet(styles)];
-  shadowRoot.innerHTML = markup;
-  const printOnlySheet = createStyleSheet(
-    `${PAGE_RULE}@media screen{#handout{display:none}}@media print{:root,:root body{background:none;color-scheme:light}body>:not(#handout){display:none}}`,
-  );
-  document.adoptedStyleSheets.push(printOnlySheet);
-  document.body.append(container);
-  signal.addEventListener('abort', () => {
-    container.remove();
-    document.adoptedStyleSheets = document.adoptedStyleSheets.filter(
-      (adopted) => adopted !== printOnlySheet,
-    );
-  });
-  window.print();
 }

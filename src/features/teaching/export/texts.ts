@@ -59,7 +59,7 @@ const en = {
   cancelled: 'Canceled. Nothing was saved.',
   handoutPage: {
     instructions:
-      'Orrery · Answer each question before you turn the page. The reasons are on the last page.',
+      'Orrery · Answer each question before you turn the page. The reasons are at the end.',
     question: (number: number) => `Question ${number}`,
     experiment: 'Experiment',
     circleAnswer: 'Circle it in the picture, and write down why.',
@@ -128,7 +128,7 @@ const ko: typeof en = {
   cancel: '취소',
   cancelled: '취소했어요. 아무것도 저장하지 않았어요.',
   handoutPage: {
-    instructions: 'Orrery · 질문에 답한 뒤에 다음 쪽으로 넘기세요. 이유는 마지막 쪽에 있어요.',
+    instructions: 'Orrery · 질문에 답한 뒤에 다음 쪽으로 넘기세요. 이유는 맨 뒤에 있어요.',
     question: (number) => `질문 ${number}`,
     experiment: '실험',
     circleAnswer: '그림에 동그라미를 치고 이유를 적어 보세요.',
