@@ -170,6 +170,7 @@ function Page() {
   const { store, session } = useOrrery();
   const page = useOrreryState(({ place }) => place.page);
   const homePicture = useOrreryState(getHomePicture);
+  const homeTab = page === 'stories' ? page : homePicture;
   const isExplore = page === 'stage' && homePicture === undefined;
   const isWhatIf = useOrreryState((state) => getWhatIf(state) !== null);
   const isInClassroom = useOrreryState(({ view }) => view.classroom !== null);
@@ -193,7 +194,7 @@ function Page() {
   return (
     <>
       <SkipLinks isExplore={isExplore} />
-      {homePicture && <Home picture={homePicture} />}
+      {homeTab && <Home tab={homeTab} />}
       {page === 'course' && <CoursePage />}
       {page === 'instructors' && <InstructorsPage />}
       {page === 'pending' && <PendingPage />}

@@ -30,6 +30,7 @@ import {
   NOTES_PAGE,
   OWN_APP_PAGE,
   PENDING_PAGE,
+  STORIES_PAGE,
 } from '../store/appLocation';
 import { getHistoryWriter } from '../store/historyWriter';
 import { getHomePicture, getPageName } from '../store/homePictures';
@@ -53,6 +54,7 @@ const PAGE_TITLES: Partial<Record<AppLocation['page'], LocalizedText>> = {
   pending: PENDING_PAGE.title,
   build: BUILDER_PAGE.title,
   'own-app': OWN_APP_PAGE.title,
+  stories: STORIES_PAGE.title,
   course: COURSE_PAGE.title,
   notes: NOTES_PAGE.title,
   levels: LEVELS_PAGE.title,

@@ -12,6 +12,15 @@ export type RunRoute =
   | { readonly kind: 'custom'; readonly document: unknown; readonly storedAs?: string }
   | { readonly kind: 'live'; readonly token: string; readonly document: unknown };
 
+/** The home page. */
+export const CLUSTER_PAGE = {
+  link: '#/',
+  title: { en: 'Live cluster', ko: '라이브 클러스터' },
+} as const;
+
+/** The home page's list of stories and examples. */
+export const STORIES_PAGE = { link: '#/stories', title: { en: 'Stories', ko: '이야기' } } as const;
+
 export const PENDING_PAGE = {
   link: '#/why-pending',
   title: { en: 'Why is my pod Pending?', ko: '내 파드는 왜 Pending일까요?' },
@@ -22,7 +31,7 @@ export const FAILURES_PAGE = {
   title: { en: 'What still works if this is down?', ko: '이것이 멈춰도 동작하는 것은?' },
 } as const;
 
-/** The home page's last tab, before an app runs in it. */
+/** The home page's tab for the user's app, before one runs in it. */
 export const OWN_APP_PAGE = {
   link: '#/own-app',
   title: { en: 'Your own app', ko: '내 앱' },
@@ -100,13 +109,14 @@ export type AppLocation =
         | 'levels'
         | 'instructors'
         | 'hard-way'
+        | 'stories'
         | 'own-app';
       readonly notice: LinkNoticeData | null;
     }
   | { readonly page: 'course'; readonly topic: string; readonly notice: LinkNoticeData | null }
   | {
       readonly page: 'notes';
-      /** The id of a part or section, or '' for the top. */
+      /** The id of a part or section, `terms` for the index, or '' for the top. */
       readonly section: string;
       /** The link parameter `set`, which plays the section's figure. */
       readonly setting: string | undefined;

@@ -79,7 +79,6 @@ test('every lesson can be reached with the keyboard alone', async ({ page }) => 
   await page.keyboard.press('Enter');
   await expect(page.locator('.sheet-title')).toHaveText([/kube-apiserver/]);
   await expect(page.locator('.contents-sheet')).toBeFocused();
-  await page.locator('.stops-optional summary').press('Enter');
   const lesson = page.getByRole('link', { name: /^Revisions, watches and compaction/ });
   await lesson.focus();
   await page.keyboard.press('Enter');
@@ -121,16 +120,21 @@ test('a lesson that cannot be fetched keeps the home page and offers "Try again"
   await page.context().close();
 });
 
-test('on a phone the first hour is in view, and More has the doors', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+test('on a phone the first hour and each place are one press away', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
   await open(page, '#/');
   await expect(page.locator('.home-live [data-handle]').first()).toBeVisible();
   await expect(hourLink(page)).toBeInViewport({ ratio: 1 });
   await expectAccessible(page);
-  await page.getByText('More', { exact: true }).click();
-  await link(page, 'Practice').click();
-  await link(page, 'Labs and guides').click();
-  await expect(page).toHaveURL(/#\/labs$/);
+  for (const place of ['Notes', 'Course', 'Practice']) {
+    await link(page, place).click();
+    await expect(page.locator('.place-links [aria-current]')).toHaveText(place);
+    await link(page, 'Live cluster').click();
+    await expect(hourLink(page)).toBeVisible();
+  }
+  await link(page, 'Stories').click();
+  await link(page, 'What if a node dies?').click();
+  await expect(page.locator('.home-live')).toContainText('Shared story');
 });
 
 test('search takes a question with a typo, and opens the step that answers', async ({ page }) => {

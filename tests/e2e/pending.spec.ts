@@ -51,7 +51,7 @@ test(
   SMOKE,
   async ({ page }) => {
     await open(page, '#/');
-    await page.locator('.home-bar summary').click();
+    await page.getByRole('link', { name: 'Stories' }).click();
     await page.getByRole('link', { name: 'Why is my pod Pending?' }).click();
     await press(page, 'Open an example');
     await expect(sentence(page)).toContainText('On a-1 it lacks 300m CPU');

@@ -26,7 +26,7 @@ test('the playground has the site’s sections, and a timeline on request', asyn
   await open(page, '#/s/playground?lang=en');
   const header = page.getByRole('banner');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/Playground/);
-  await expect(header.locator('[aria-current="page"]')).toHaveText('Playground');
+  await expect(header.locator('nav [aria-current="page"]')).toHaveText('Live cluster');
   const playhead = page.getByRole('slider', { name: 'Playhead' });
   await expect(playhead).toHaveCount(0);
   await chooseFromMenu(page, 'Other controls', 'Timeline');

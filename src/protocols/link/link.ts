@@ -148,6 +148,7 @@ async function formatRoute(route: Route): Promise<string> {
     case 'exam':
     case 'hard-way':
     case 'instructors':
+    case 'stories':
       return `/${route.kind}`;
     case 'own-app':
       return `/own-app${route.storedAs ? `/${route.storedAs}` : ''}`;
@@ -233,6 +234,9 @@ async function parseRoute(path: string, problems: LinkProblem[]): Promise<Route>
   if (page !== undefined) return { kind: page as AssignmentRoute['kind'] | 'talk', payload };
   const [, kind, name] = /^\/([\w-]+)(?:\/([\w-]+))?\/?$/.exec(path.toLowerCase()) ?? [];
   if (kind === 'own-app') return { kind, ...(name && { storedAs: name }) };
+  // Links to these two lists from the time when the course had them.
+  if (kind === 'course' && name === 'examples') return { kind: 'stories' };
+  if (kind === 'course' && name === 'terms') return { kind: 'notes', section: name };
   if (kind === 'course') return { kind, topic: name ?? '' };
   if (kind === 'notes') return { kind, section: name ?? '' };
   const oddSection = /^\/notes\/(.+)$/is.exec(path)?.[1];
@@ -240,7 +244,7 @@ async function parseRoute(path: string, problems: LinkProblem[]): Promise<Route>
   if (name === undefined) {
     if (kind === 'labs' || kind === 'levels' || kind === 'exam' || kind === 'instructors')
       return { kind };
-    if (kind === 'hard-way') return { kind };
+    if (kind === 'hard-way' || kind === 'stories') return { kind };
     if (kind === 'write-a-lab') return { kind: 'build', isNewLab: true };
   } else if (kind === 'review' || kind === 'self-test') return { kind, chapter: name };
   else if (kind === 'lab') return { kind, id: name };

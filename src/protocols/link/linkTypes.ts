@@ -26,12 +26,12 @@ export type Route =
     }
   /** A chapter's summary, or its self-test. */
   | { readonly kind: 'review' | 'self-test'; readonly chapter: string }
-  /** The course. `topic` chooses the lessons or the list to show, and may be ''. */
+  /** The course. `topic` chooses the lessons to show, and may be ''. */
   | { readonly kind: 'course'; readonly topic: string }
   /** The notes. `section` is the id of a part or section, or '' for the top. */
   | { readonly kind: 'notes'; readonly section: string }
-  /** The lists of labs and of levels, exam practice, and the instructors' page. */
-  | { readonly kind: 'labs' | 'levels' | 'exam' | 'instructors' | 'hard-way' }
+  /** The lists of labs, levels and stories, exam practice, and the instructors' page. */
+  | { readonly kind: 'labs' | 'levels' | 'exam' | 'instructors' | 'hard-way' | 'stories' }
   /** The choice of an own app, or with `storedAs` a run of one that this browser has stored. */
   | { readonly kind: 'own-app'; readonly storedAs?: string | undefined }
   | { readonly kind: 'lab'; readonly id: string }

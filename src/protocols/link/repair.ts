@@ -44,7 +44,7 @@ const TRACKING_PARAM =
   /^(?:fbclid|gclid|dclid|msclkid|igshid|igsh|mc_[ce]id|twclid|yclid|utm_\w+)=/i;
 /** The first segment of every address. */
 const PAGES =
-  '(?:[sx](?=[/%])|(?:build|failures|why-pending|write-a-lesson|write-a-lab|labs?|levels|exam|course|notes|review|self-test|instructors|own-app|hard-way|assign|assignment|hand-in|grade|talk|live)(?![\\w-]))';
+  '(?:[sx](?=[/%])|(?:build|failures|why-pending|write-a-lesson|write-a-lab|labs?|levels|exam|course|notes|review|self-test|instructors|stories|own-app|hard-way|assign|assignment|hand-in|grade|talk|live)(?![\\w-]))';
 /** Without a `#`, only these can be told from a site's own folders. */
 const BARE_ROUTE =
   /\/(?:[sx]\/|lab\/[\w-]+\?|talk\/slide\/|(?:build|assignment|hand-in|grade|talk)\/1\.[\w-]{8})/i;

@@ -26,9 +26,6 @@ const en = {
   examIs: 'Several labs against the clock, without hints.',
   assign: 'Set an assignment',
   grade: 'Grade hand-ins',
-  instructorsIs: 'Set and grade assignments, or write a lab.',
-  progress: 'Export or import progress',
-  progressIs: 'Continue on another device.',
   position: (index: number, total: number) => `Lab ${index} of ${total}`,
 
   missing: (id: string) => `There is no lab named “${id}”.`,
@@ -155,9 +152,6 @@ const ko: typeof en = {
   examIs: '힌트 없이 제한 시간 안에 실습 여러 개를 풀어요.',
   assign: '과제 내기',
   grade: '제출물 채점',
-  instructorsIs: '과제를 내고 채점하거나 실습을 직접 만들어요.',
-  progress: '진도 내보내기, 가져오기',
-  progressIs: '다른 기기에서 이어서 해요.',
   position: (index, total) => `실습 ${index}/${total}`,
 
   missing: (id) => `‘${id}’ 실습은 없어요.`,

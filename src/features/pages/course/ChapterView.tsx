@@ -68,13 +68,13 @@ export function ChapterView({ chapters, stops, nextId }: Props): ReactElement[] 
         </header>
         {renderCards(own.filter((stop) => !isSideStop(stop)))}
         {optional.length > 0 && (
-          <details className="stops-optional" open={optional.some((stop) => stop.id === nextId)}>
-            <summary>
+          <div className="stops-optional">
+            <h4>
               {texts.goDeeper(optional.length)}
               {doneCount > 0 && texts.doneCount(doneCount)}
-            </summary>
+            </h4>
             {renderCards(optional)}
-          </details>
+          </div>
         )}
       </section>
     );

@@ -6,7 +6,6 @@ import '../home/contents.css';
 import './course.css';
 import { useEffect, useRef } from 'react';
 import { FIRST_HOUR, readHourProgress } from '../../../content/first-hour/firstHour';
-import { lazyComponent } from '../../../hooks/lazyModule';
 import { getWindowSize } from '../../../hooks/pageLayout';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { sumBy } from '../../../sim/base/kernel/lists';
@@ -39,10 +38,7 @@ import { ChapterView } from './ChapterView';
 import { useCourseTexts } from './courseTexts';
 import { FIRST_HOUR_THUMBNAIL, FirstHourCard } from './FirstHourCard';
 import { ReviewCard } from './ReviewCard';
-import { TermIndex } from './TermIndex';
 import { Thumbnail } from './Thumbnail';
-
-const ExampleList = lazyComponent(() => import('./ExampleList'));
 
 /** The course: its chapters and total time, and the lessons of one chapter or component. */
 export default function CoursePage() {
@@ -60,12 +56,6 @@ export default function CoursePage() {
 }
 
 const MINUTES_PER_HOUR = 60;
-
-/**
- * The last segment of the page's URL is its `topic`: a chapter, a component, or the name of one of
- * these lists.
- */
-const LISTS = ['terms', 'examples'] as const;
 
 /**
  * Returns a ref for the topic's content, which is focused and scrolled into view when another topic
@@ -99,12 +89,12 @@ function Course({ entries }: { readonly entries: readonly CatalogEntry[] }) {
   const translate = useHomeTranslate();
   const lang = useOrreryState(({ view }) => view.lang);
   const visits = useOrreryState((state) => state.lessonProgress);
+  // The last segment of the address names a chapter or a component.
   const topic = useOrreryState(({ place }) => (place.page === 'course' ? place.topic : ''));
-  const openList = LISTS.find((name) => name === topic);
   const chapters = buildHomeChapters(entries);
   const chosenChapters = selectChapters(chapters, topic);
   const isChosen = chosenChapters.length > 0;
-  const isUnknown = topic !== '' && !isChosen && openList === undefined;
+  const isUnknown = topic !== '' && !isChosen;
   useEffect(() => {
     if (isUnknown) void lookForUpdate();
   }, [isUnknown]);
@@ -132,7 +122,6 @@ function Course({ entries }: { readonly entries: readonly CatalogEntry[] }) {
   const optionalCount = chapters.filter((chapter) => !isCore(chapter)).length;
   const content = useScrollToTopic(topic);
   const isHourNext = !isChosen && isFirstHourNext(visits);
-  const isHourShown = isHourNext && openList === undefined;
   const start = isHourNext
     ? {
         link: FIRST_HOUR.link,
@@ -171,38 +160,22 @@ function Course({ entries }: { readonly entries: readonly CatalogEntry[] }) {
           <Chapters
             chapters={chapters}
             stops={stops.filter((stop) => !isSideStop(stop))}
-            shownChapters={openList || isHourShown ? [] : shownChapters}
-            isHourShown={isHourShown}
+            shownChapters={isHourNext ? [] : shownChapters}
+            isHourShown={isHourNext}
           />
           <p className="course-lists">
-            {LISTS.map((name) => (
-              <a
-                key={name}
-                className="link"
-                href={`${COURSE_PAGE.link}/${name}`}
-                aria-current={name === openList}
-              >
-                {texts[name]}
-              </a>
-            ))}
             <a className="link" href={`#/self-test/${COURSE_SLUG}`}>
               {texts.test}
             </a>
           </p>
         </nav>
         <div ref={content} className="contents-sheet" tabIndex={-1}>
-          {openList === 'terms' && <TermIndex />}
-          {openList === 'examples' && (
-            <ExampleList examples={entries.filter(({ isExample }) => isExample)} />
-          )}
-          {isHourShown && <FirstHourCard />}
-          {openList === undefined && (
-            <ChapterView
-              chapters={shownChapters}
-              stops={offered}
-              nextId={isHourNext ? undefined : resumed?.id}
-            />
-          )}
+          {isHourNext && <FirstHourCard />}
+          <ChapterView
+            chapters={shownChapters}
+            stops={offered}
+            nextId={isHourNext ? undefined : resumed?.id}
+          />
         </div>
       </div>
     </>

@@ -10,11 +10,12 @@ import { getOtherLang } from '../../../i18n/text';
 import { BUILDER_PAGE } from '../../../store/appLocation';
 import { hasScenes } from '../../../store/lessonSteps';
 import { getSecondLang } from '../../../store/view';
+import { MenuPlaces } from '../../session/places/PlaceLinks';
 import { goToPreviousPage, isFoundRun } from '../../session/playback/lessonSteps';
 import { switchToLesson } from '../../session/playback/switchMode';
 import { ExitButton, Header, SettingsGroups, ViewButton } from '../../stage/Header';
 import { useWorkspaceTexts } from '../../stage/texts';
-import { HomeBar, MenuDoors } from '../../teaching/page-menu/HomeBar';
+import { HomeBar } from '../../teaching/page-menu/HomeBar';
 import { ClusterChip } from '../../tools/releases/ClusterChip';
 import { RunMenu } from './RunMenu';
 
@@ -50,12 +51,12 @@ export function RunHeader(): ReactElement {
   const menu = (
     <>
       <Dropdown className="header-more" label={texts.more} title={texts.more}>
-        <div className="menu-list run-language">
+        <div className="menu-list menu-language">
           <ViewButton lang={nextLang} changes={{ lang: nextLang }}>
             {texts.otherLang}
           </ViewButton>
         </div>
-        <MenuDoors />
+        <MenuPlaces />
         <div className="menu-list">
           <RunMenu />
         </div>

@@ -10,8 +10,8 @@ export function FirstHourLink() {
   const progress = readHourProgress();
   const laterLabel = progress?.isFinished ? 'hour.ending' : 'hour.continue';
   return (
-    <a className="home-hour" href={FIRST_HOUR.link}>
-      {translate(progress === null ? 'hour.start' : laterLabel)}
+    <a className="home-hour" href={FIRST_HOUR.link} data-short={translate('hour.short')}>
+      <span>{translate(progress === null ? 'hour.start' : laterLabel)}</span>
       <span aria-hidden="true">→</span>
     </a>
   );

@@ -1,14 +1,11 @@
-/** The home page: four live pictures and the user's own app as tabs, under the links to everything else. */
+/** The home page: its tabs are four live pictures, the user's own app, and the list of stories. */
 
 import '../../../styles/home.css';
 import '../../../styles/homeBreakpoints.css';
 import './homePage.css';
 import type { ComponentProps } from 'react';
-import { FIRST_HOUR } from '../../../content/first-hour/firstHour';
 import { lazyComponent } from '../../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
-import { FAILURES_PAGE, PENDING_PAGE } from '../../../store/appLocation';
-import type { HomePicture } from '../../../store/homePictures';
 import { storageKey } from '../../../store/storage/keys';
 import { readStored } from '../../../store/storage/storage';
 import { changeView } from '../../../store/store';
@@ -19,15 +16,15 @@ import { useWorkspaceTexts } from '../../stage/texts';
 import { HomeBar } from '../../teaching/page-menu/HomeBar';
 import { FirstHourLink } from './FirstHourLink';
 import { HomeStage } from './HomeStage';
-import { PictureTabs } from './PictureTabs';
+import { type HomeTab, PictureTabs } from './PictureTabs';
 import { useHomeTranslate } from './texts';
 
 const ResumeLink = lazyComponent(() => import('./ResumeLink'));
+const StoryList = lazyComponent(() => import('./stories/StoryList'), { isPage: true });
 const LiveMenu = lazyComponent(async () => ({ default: (await import('./LivePicture')).LiveMenu }));
 
-export function Home({ picture }: { readonly picture: HomePicture }) {
+export function Home({ tab }: { readonly tab: HomeTab }) {
   const translate = useHomeTranslate();
-  const lang = useOrreryState(({ view }) => view.lang);
   const hasRun = useOrreryState(({ run }) => run !== null);
   const isPresenting = useOrreryState(({ view }) => view.presenting !== null);
   const { status } = useCatalog();
@@ -35,19 +32,6 @@ export function Home({ picture }: { readonly picture: HomePicture }) {
   const isReturning = hasVisits || readStored(storageKey('selfTests')) !== undefined;
   const renderResumeLink = (props: ComponentProps<typeof ResumeLink>) =>
     isReturning ? <ResumeLink {...props} fallback={props.children} /> : props.children;
-  const more = (
-    <>
-      <div className="menu-list">
-        {renderResumeLink({})}
-        {hasVisits && <a href={FIRST_HOUR.link}>{FIRST_HOUR.title[lang]}</a>}
-        <a href={FAILURES_PAGE.link} data-closes>
-          {FAILURES_PAGE.title[lang]}
-        </a>
-        <a href={PENDING_PAGE.link}>{PENDING_PAGE.title[lang]}</a>
-      </div>
-      {hasRun && <LiveMenu />}
-    </>
-  );
   return (
     <div
       className="home home-page"
@@ -55,13 +39,13 @@ export function Home({ picture }: { readonly picture: HomePicture }) {
       data-busy={status === 'loading'}
       data-presenting={isPresenting || undefined}
     >
-      <HomeBar more={more}>
+      <HomeBar more={hasRun && <LiveMenu />}>
         <p className="home-tagline">
           {renderResumeLink({ className: 'home-resume', children: translate('home.title') })}
         </p>
       </HomeBar>
       <div className="home-tabs-row">
-        <PictureTabs current={picture} />
+        <PictureTabs current={tab} />
         {isPresenting ? (
           <ExitButton />
         ) : (
@@ -75,7 +59,7 @@ export function Home({ picture }: { readonly picture: HomePicture }) {
         )}
       </div>
       <Notice />
-      <HomeStage picture={picture} />
+      {tab === 'stories' ? <StoryList /> : <HomeStage picture={tab} />}
     </div>
   );
 }

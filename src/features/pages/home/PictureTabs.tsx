@@ -1,18 +1,20 @@
 import type { MouseEvent } from 'react';
 import { useOrrery } from '../../../hooks/useOrrery';
 import { OWN_APP } from '../../../scenario/own-app/ownAppName';
-import { OWN_APP_PAGE } from '../../../store/appLocation';
+import { OWN_APP_PAGE, STORIES_PAGE } from '../../../store/appLocation';
 import { HOME_PICTURES, type HomePicture } from '../../../store/homePictures';
 import { useHomeTranslate } from './texts';
 
+export type HomeTab = HomePicture | 'stories';
+
 /**
- * The home page's tabs, one for each simulation. A tab starts its simulation from the beginning.
- * The browser's Back button restores the previous tab as the user left it.
+ * The home page's tabs. A tab starts its simulation from the beginning. The browser's Back button
+ * restores the previous tab as the user left it.
  */
-export function PictureTabs({ current }: { readonly current: HomePicture }) {
+export function PictureTabs({ current }: { readonly current: HomeTab }) {
   const translate = useHomeTranslate();
   const { address } = useOrrery();
-  function open(event: MouseEvent<HTMLAnchorElement>, picture: HomePicture): void {
+  function open(event: MouseEvent<HTMLAnchorElement>, picture: HomeTab): void {
     if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
     event.preventDefault();
     // After a pointer's click, Space and the arrows control the run.
@@ -22,7 +24,7 @@ export function PictureTabs({ current }: { readonly current: HomePicture }) {
   }
   return (
     <nav className="home-tabs" aria-label={translate('home.pictures')}>
-      {([...HOME_PICTURES, OWN_APP] as const).map((picture) => (
+      {([...HOME_PICTURES, OWN_APP, 'stories'] as const).map((picture) => (
         <a
           key={picture}
           href={getLink(picture)}
@@ -38,7 +40,8 @@ export function PictureTabs({ current }: { readonly current: HomePicture }) {
   );
 }
 
-function getLink(picture: HomePicture): string {
+function getLink(picture: HomeTab): string {
+  if (picture === 'stories') return STORIES_PAGE.link;
   if (picture === OWN_APP) return OWN_APP_PAGE.link;
   return picture === HOME_PICTURES[0] ? '#/' : `#/s/${picture}`;
 }

@@ -53,11 +53,13 @@ function NextStopLink({ className, isMain, children }: Props): ReactNode {
   return (
     <a
       className={className}
-      data-short={(isMain && mainLabel === 'home.continue') || undefined}
+      data-short={translate('home.continue')}
       href={getStopLink(stop, visits)}
       onClick={() => recordStopVisit(store, stop)}
     >
-      {isMain ? translate(mainLabel) : translate('home.next', { title: stop.title[lang] })}
+      <span>
+        {isMain ? translate(mainLabel) : translate('home.next', { title: stop.title[lang] })}
+      </span>
       <span aria-hidden="true"> →</span>
     </a>
   );

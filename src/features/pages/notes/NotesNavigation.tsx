@@ -1,6 +1,6 @@
 /**
- * The navigation of the Notes page: the table of contents, and links to print and to a self-test.
- * In a narrow window it unfolds from a bar above the article.
+ * The navigation of the Notes page: the table of contents, and links to the index of terms, to
+ * print and to a self-test. In a narrow window it unfolds from a bar above the article.
  */
 
 import { type ReactElement, useLayoutEffect, useRef, useState } from 'react';
@@ -13,6 +13,7 @@ import { REVIEW_LINK, useReviewCounts } from '../../session/saved-work/testHisto
 import { Contents } from './Contents';
 import { listSections, type Notes } from './notesDocument';
 import { notesTexts } from './notesTexts';
+import { getSectionLink, TERMS_SECTION } from './sectionLinks';
 import { useCurrentSection } from './useCurrentSection';
 
 export function NotesNavigation(props: {
@@ -40,6 +41,9 @@ export function NotesNavigation(props: {
       <div ref={list} className="notes-contents" data-open={isOpen} onClickCapture={close}>
         <Contents notes={notes} current={current} query={query} />
         <p>
+          <a className="link" href={getSectionLink(TERMS_SECTION) + query}>
+            {labels.terms}
+          </a>
           <button type="button" className="link" onClick={() => window.print()}>
             {labels.print}
           </button>

@@ -8,7 +8,7 @@ import '../../../styles/homeBreakpoints.css';
 import './notes.css';
 import './notesPage.css';
 import { type ReactElement, useCallback, useDeferredValue, useState } from 'react';
-import { lazyImport } from '../../../hooks/lazyModule';
+import { lazyComponent, lazyImport } from '../../../hooks/lazyModule';
 import { useAsync } from '../../../hooks/useAsync';
 import { useLightThemeInPrint } from '../../../hooks/useLightThemeInPrint';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
@@ -26,11 +26,13 @@ import { RunContext } from './MarginCode';
 import { NotesNavigation } from './NotesNavigation';
 import { listSections, type Notes, type NotesCommands } from './notesDocument';
 import { notesTexts } from './notesTexts';
+import { TERMS_SECTION } from './sectionLinks';
 import { useFigureInUse } from './useFigureInUse';
 
 /** How many sections are rendered at once. The others follow after the first paint. */
 const FIRST_SECTION_COUNT = 2;
 
+const TermIndex = lazyComponent(() => import('./TermIndex'));
 const loadRunCommands = lazyImport(() => import('./runCommands'));
 
 export default function NotesPage(): ReactElement {
@@ -42,6 +44,9 @@ export default function NotesPage(): ReactElement {
     async () => ({ notes: await loadNotes(lang), lang }),
     [lang, attempt],
     { keepsPrevious: true, showsError: true },
+  );
+  const isIndex = useOrreryState(
+    ({ place }) => place.page === 'notes' && place.section === TERMS_SECTION,
   );
   const run = useRunCommands();
   useLightThemeInPrint();
@@ -58,7 +63,11 @@ export default function NotesPage(): ReactElement {
             </button>
           </p>
         )}
-        <RunContext value={run}>{data && <LoadedNotes {...data} />}</RunContext>
+        {isIndex ? (
+          <TermIndex />
+        ) : (
+          <RunContext value={run}>{data && <LoadedNotes {...data} />}</RunContext>
+        )}
       </main>
     </div>
   );

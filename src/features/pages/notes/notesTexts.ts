@@ -5,6 +5,7 @@ import type { Lang } from '../../../i18n/text';
 const en = {
   contents: 'Contents',
   print: 'Print',
+  terms: 'Index of terms',
   selfTest: 'Test yourself on the lessons',
   review: (count: number) => `Review (${count})`,
   isThatSo: 'Is that so?',
@@ -40,6 +41,7 @@ const en = {
 const ko: typeof en = {
   contents: '목차',
   print: '인쇄',
+  terms: '용어 색인',
   selfTest: '레슨 내용으로 문제 풀기',
   review: (count) => `복습 (${count})`,
   isThatSo: '정말 그럴까요?',

@@ -35,3 +35,6 @@ export function withFigureSetting(section: NotesSection, setting: ExperimentSett
   );
   return { ...section, code };
 }
+
+/** In the place of a section's id, it opens the index of terms instead of the article. */
+export const TERMS_SECTION = 'terms';

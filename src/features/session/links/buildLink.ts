@@ -34,6 +34,7 @@ export async function buildLink(state: State): Promise<Link> {
     place.page === 'levels' ||
     place.page === 'hard-way' ||
     place.page === 'instructors' ||
+    place.page === 'stories' ||
     place.page === 'own-app' ||
     place.page === 'exam'
   )

@@ -83,6 +83,7 @@ async function resolveRoute(
     case 'exam':
     case 'hard-way':
     case 'instructors':
+    case 'stories':
     case 'pending':
       return {
         place: { page: route.kind, notice },

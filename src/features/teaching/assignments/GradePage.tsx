@@ -14,7 +14,6 @@ import {
   readCollection,
   type Submission,
 } from '../../../scenario/grading/submissions';
-import { LABS_PAGE } from '../../../store/appLocation';
 import { LabsBar } from '../../activities/labs/LabsBar';
 import { useLabTexts } from '../../activities/labs/labTexts';
 import { canPickFolder } from '../../session/files/folderPicker';
@@ -119,7 +118,7 @@ export function GradePage({ address: { kind, payload } }: { readonly address: As
 
   return (
     <div className="page home labs-page">
-      <LabsBar back={{ link: LABS_PAGE.link, text: labTexts.labs }} title={labTexts.grade}>
+      <LabsBar title={labTexts.grade}>
         <b>{labTexts.grade}</b>
       </LabsBar>
       <main id="stage" tabIndex={-1} className="labs-sheet assignment-sheet is-wide">

@@ -7,7 +7,6 @@ import type { Assignment } from '../../../protocols/assignment/formats';
 import { isQuizEntry } from '../../../protocols/assignment/quiz';
 import { encodePayload } from '../../../protocols/link/link';
 import { hasPersonalNames } from '../../../scenario/grading/grades';
-import { LABS_PAGE } from '../../../store/appLocation';
 import { LabsBar } from '../../activities/labs/LabsBar';
 import { useLabTexts } from '../../activities/labs/labTexts';
 import { focusOnMount } from '../../session/files/inputs';
@@ -23,7 +22,7 @@ export function NewAssignmentPage() {
   const [created, setCreated] = useState<Assignment | null>(null);
   return (
     <div className="page home labs-page">
-      <LabsBar back={{ link: LABS_PAGE.link, text: labTexts.labs }} title={labTexts.assign}>
+      <LabsBar title={labTexts.assign}>
         <b>{labTexts.assign}</b>
       </LabsBar>
       {created === null ? (

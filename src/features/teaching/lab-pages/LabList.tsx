@@ -1,8 +1,6 @@
 import '../../activities/labs/labList.css';
-import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
+import { useOrreryState } from '../../../hooks/useOrrery';
 import type { LabEntry } from '../../../scenario/format/labTypes';
-import { INSTRUCTORS_PAGE } from '../../../store/appLocation';
-import { changeView } from '../../../store/store';
 import { GuideList } from '../../activities/guides/GuideList';
 import { useLabTexts } from '../../activities/labs/labTexts';
 import { STATUS_MARKS, StatusMark } from '../../activities/labs/StatusMark';
@@ -21,7 +19,6 @@ const LISTED_CHAPTERS = LAB_CHAPTERS.map((entry) => ({
 /** The shipped labs by chapter, with the student's progress. */
 export function LabList() {
   const texts = useLabTexts();
-  const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const allWork = useAllWork();
   const getStatus = ({ id }: LabEntry) => getLabStatus(allWork, id);
@@ -86,16 +83,6 @@ export function LabList() {
         <a href="#/exam">
           <b>{texts.exam}</b> {texts.examIs}
         </a>
-        <a href={INSTRUCTORS_PAGE.link}>
-          <b>{INSTRUCTORS_PAGE.title[lang]}</b> {texts.instructorsIs}
-        </a>
-        <button
-          type="button"
-          aria-haspopup="dialog"
-          onClick={() => changeView(store, { progressOpen: true })}
-        >
-          <b>{texts.progress}</b> {texts.progressIs}
-        </button>
       </footer>
     </>
   );

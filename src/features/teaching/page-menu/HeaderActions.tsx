@@ -17,21 +17,27 @@ export function HeaderActions({
   children,
   menu,
 }: PropsWithChildren<{ readonly menu?: ReactNode }>) {
+  return (
+    <>
+      <LanguageButton />
+      {menu ?? <MoreMenu>{children}</MoreMenu>}
+    </>
+  );
+}
+
+function LanguageButton() {
   const texts = usePageMenuTexts();
   const { store } = useOrrery();
   const nextLang = getOtherLang(useOrreryState(({ view }) => view.lang));
   return (
-    <>
-      <button
-        type="button"
-        className="quiet"
-        lang={nextLang}
-        onClick={() => changeView(store, { lang: nextLang })}
-      >
-        {texts.otherLang}
-      </button>
-      {menu ?? <MoreMenu>{children}</MoreMenu>}
-    </>
+    <button
+      type="button"
+      className="quiet"
+      lang={nextLang}
+      onClick={() => changeView(store, { lang: nextLang })}
+    >
+      {texts.otherLang}
+    </button>
   );
 }
 
@@ -79,6 +85,9 @@ function MoreMenu({ children }: PropsWithChildren) {
             </button>
           ))}
         </fieldset>
+        <div className="menu-list menu-language">
+          <LanguageButton />
+        </div>
         <div className="menu-list">
           {dialogs.map(([title, open]) => (
             <button

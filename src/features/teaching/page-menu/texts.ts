@@ -2,8 +2,6 @@ import { useOrreryState } from '../../../hooks/useOrrery';
 
 export const pageMenuTexts = {
   en: {
-    sections: 'More ways to learn',
-    playground: 'Playground',
     search: 'Search',
     otherLang: '한국어',
     label: 'More',
@@ -17,8 +15,6 @@ export const pageMenuTexts = {
     classroom: 'Use offline, or download…',
   },
   ko: {
-    sections: '다른 학습 방법',
-    playground: '플레이그라운드',
     search: '검색',
     otherLang: 'English',
     label: '더 보기',

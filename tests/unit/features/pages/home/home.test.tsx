@@ -2,6 +2,7 @@ import { act } from 'react';
 import { createRoot, type Root } from 'react-dom/client';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import CoursePage from '../../../../../src/features/pages/course/CoursePage';
+import TermIndex from '../../../../../src/features/pages/notes/TermIndex';
 import { OrreryContext } from '../../../../../src/hooks/useOrrery';
 import type { CatalogEntry } from '../../../../../src/store/services/library';
 import { WAIT_OPTIONS } from '../../../../support/mountApp';
@@ -33,12 +34,15 @@ afterEach(() => {
   localStorage.clear();
 });
 
-async function show(list: () => Promise<readonly CatalogEntry[]>): Promise<void> {
+async function show(
+  list: () => Promise<readonly CatalogEntry[]>,
+  Page = CoursePage,
+): Promise<void> {
   const library = { ...app.library, list };
   await act(async () =>
     root.render(
       <OrreryContext value={{ ...app, library }}>
-        <CoursePage />
+        <Page />
       </OrreryContext>,
     ),
   );
@@ -61,14 +65,14 @@ test('chapters without lessons are hidden', async () => {
 });
 
 test('the index leads from a term to the step that introduces it', async () => {
-  app = await openApp('#/course/terms', 'replicas-heal');
-  await show(() => app.library.list());
+  app = await openApp('#/notes/terms', 'replicas-heal');
+  await show(() => app.library.list(), TermIndex);
   const findLink = () =>
     [...container.querySelectorAll('.term-group a')].find(
       ({ textContent }) => textContent === 'reconcile',
     ) ?? expect.fail('the term is not listed');
   const link = await vi.waitFor(findLink, WAIT_OPTIONS);
-  expect(link.closest('section')?.querySelector('h4')?.textContent).toBe('kube-controller-manager');
+  expect(link.closest('section')?.querySelector('h3')?.textContent).toBe('kube-controller-manager');
   expect(link.getAttribute('href')).toBe('#/s/replicas-heal?s=pod-created');
 });
 

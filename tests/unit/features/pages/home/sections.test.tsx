@@ -10,7 +10,6 @@ import { ReferenceSheet } from '../../../../../src/features/pages/review/Referen
 import { LESSON_PATH } from '../../../../../src/features/session/catalog/lessonPath';
 import { loadStoredRevisions } from '../../../../../src/features/session/catalog/storedRevisions';
 import { updatePlayedTalk } from '../../../../../src/features/session/saved-work/playedTalks';
-import { HomeBar } from '../../../../../src/features/teaching/page-menu/HomeBar';
 import type { Orrery } from '../../../../../src/hooks/useOrrery';
 import type { CatalogEntry } from '../../../../../src/store/services/library';
 import { storageKey } from '../../../../../src/store/storage/keys';
@@ -74,7 +73,6 @@ describe('the course page', () => {
     { finished: 0, topic: 'filtering', current: 'filtering', start: /Start.*Add a pod/, next: 1 },
     { finished: 3, topic: '', current: 'filtering', start: /Continue/, next: 1 },
     { finished: 1, topic: 'kubeadm', current: 'kubeadm', start: /Start.*Static pods/, next: 1 },
-    { finished: 0, topic: 'terms', current: 'Index of terms', start: /first hour/, next: 0 },
   ])('after $finished lessons, the topic $topic opens $current', async (row) => {
     const { listTexts } = await showCourse(row.finished, row.topic);
     expect(listTexts('nav [aria-current=true]')).toEqual([expect.stringContaining(row.current)]);
@@ -206,16 +204,9 @@ test.each([
 ])('%s is a list of Practice, under the header of the course', async (hash, tab, shown, absent) => {
   vi.stubGlobal('fetch', () => new Promise(() => {}));
   const { listTexts } = renderAlone(<PracticePage />, await startApp(hash));
-  expect(listTexts('.home-nav [aria-current], .practice-tabs [aria-current]')).toEqual([
+  expect(listTexts('.place-links [aria-current], .practice-tabs [aria-current]')).toEqual([
     'Practice',
     tab,
   ]);
   expect([listTexts(shown).length, listTexts(absent).length]).toEqual([1, 0]);
-});
-
-test.each(['review', 'self-test'])('the page %s belongs to the course', async (page) => {
-  const app = await startApp('#/levels');
-  app.store.setState(partial<State>({ place: { page } }));
-  const { listTexts } = renderAlone(<HomeBar />, app);
-  expect(listTexts('.home-nav [aria-current]')).toEqual(['Course']);
 });

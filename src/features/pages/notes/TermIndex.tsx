@@ -1,12 +1,13 @@
-/** The course's index: the lessons' terms under each component. */
+/** The notes' index: the lessons' terms under each component. */
 
 import './termIndex.css';
+import { useEffect } from 'react';
 import { useOrreryState } from '../../../hooks/useOrrery';
 import { formatEditionParam } from '../../../scenario/editions/chooseEdition';
 import { DigestsFailure } from '../../session/catalog/DigestsFailure';
 import { groupTerms, type TermGroup } from '../../session/catalog/termGroups';
 import { useDigests } from '../../session/catalog/useDigests';
-import { useCourseTexts } from './courseTexts';
+import { notesTexts } from './notesTexts';
 
 export const termIndexTexts = {
   en: {
@@ -23,25 +24,26 @@ export const termIndexTexts = {
   },
 } as const;
 
-export function TermIndex() {
-  const texts = useCourseTexts();
+export default function TermIndex() {
   const lang = useOrreryState(({ view }) => view.lang);
   const { status, lessons, retry } = useDigests();
   const labels = termIndexTexts[lang];
+  useEffect(() => {
+    window.scrollTo(0, 0);
+  }, []);
   function getName(component: TermGroup['component']): string {
     if (component === null) return labels.stores;
     if (component === 'cluster' || component === 'node') return labels[component];
     return component === 'etcd' || component.startsWith('cloud') ? component : `kube-${component}`;
   }
   return (
-    <>
-      <h3 className="sheet-title">
-        {texts.terms} <small>{labels.hint}</small>
-      </h3>
+    <div className="term-index">
+      <h2>{notesTexts[lang].terms}</h2>
+      <p>{labels.hint}</p>
       {status === 'failed' && <DigestsFailure retry={retry} />}
       {groupTerms(lessons, lang).map(({ component, terms }) => (
         <section key={component} className={`term-group tone-${getTone(component)}`}>
-          <h4>{getName(component)}</h4>
+          <h3>{getName(component)}</h3>
           <ul>
             {terms.map(({ name, stepId, lesson }) => (
               <li key={name[lang]}>
@@ -57,7 +59,7 @@ export function TermIndex() {
           </ul>
         </section>
       ))}
-    </>
+    </div>
   );
 }
 
