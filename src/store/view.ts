@@ -217,8 +217,8 @@ export type ManifestsRequest =
     }
   /** The objects and files that differ between two moments. */
   | { readonly kind: 'changes' }
-  /** Without an object `id`, the whole cluster is exported. */
-  | { readonly kind: 'export'; readonly id?: string };
+  /** One object's YAML, with the write that set each field. */
+  | { readonly kind: 'export'; readonly id: string };
 
 export const DEFAULT_VIEW: View = {
   lang: 'en',

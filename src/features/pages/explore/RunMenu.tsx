@@ -1,7 +1,6 @@
 /** A run's entries in the More menu. */
 
 import { MenuButton, MenuGroup } from '../../../components/Dropdown';
-import { lazyComponent } from '../../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { useTranslate } from '../../../hooks/useTexts';
 import { LAB_PICTURES } from '../../../scenario/format/panel';
@@ -13,8 +12,6 @@ import { ViewButton } from '../../stage/Header';
 import { parseSeed } from '../../stage/parseSeed';
 import { useWorkspaceTexts } from '../../stage/texts';
 
-const SaveAsGuide = lazyComponent(() => import('../../activities/guides/SaveAsGuide'));
-
 export function RunMenu() {
   const { store } = useOrrery();
   const texts = useWorkspaceTexts();
@@ -22,12 +19,8 @@ export function RunMenu() {
   const view = useOrreryState((state) => state.view);
   const input = useOrreryState(({ run }) => run?.input);
   const shown = useOrreryState(getStagePanel);
-  const route = useOrreryState(({ place }) => ('route' in place ? place.route.kind : null));
   if (input === undefined) return null;
-  const { cluster, figure, lesson, timeline } = input.scenario;
-  // A guide can name an example or describe a cluster, but has no timeline of its own.
-  const isRecordable =
-    route === 'scenario' ? lesson.length === 0 : route === 'custom' && timeline.length === 0;
+  const { cluster, figure, lesson } = input.scenario;
   // The map opens the panels of its components.
   const panels = PANELS.filter(
     (panel) =>
@@ -70,7 +63,6 @@ export function RunMenu() {
         <ViewButton changes={{ findOpen: true }}>{FIND_DIALOG.title[view.lang]}</ViewButton>
         <ViewButton changes={{ marksOpen: true }}>{translate('keys.marks')}</ViewButton>
         <ViewButton changes={{ shareOpen: 'svg' }}>{texts.export}</ViewButton>
-        {cluster.kube && isRecordable && input.actions.some(({ at }) => at > 0) && <SaveAsGuide />}
       </MenuGroup>
     </>
   );

@@ -69,6 +69,7 @@ const EXPORT_ENTRIES = (
     ['csv', { en: 'Save a table: CSV, JSON…', ko: '표 저장: CSV, JSON…' }],
     ['print', { en: 'Print the lesson as a handout, PDF…', ko: '레슨을 유인물로 인쇄, PDF…' }],
     ['film', { en: 'Save a video: GIF, WebM, MP4…', ko: '영상 저장: GIF, WebM, MP4…' }],
+    ['yaml', { en: 'Save the objects: YAML…', ko: '오브젝트 저장: YAML…' }],
     ['jsonl', { en: 'Save the trace: JSONL…', ko: '트레이스 저장: JSONL…' }],
   ] as const
 ).map(
@@ -76,7 +77,8 @@ const EXPORT_ENTRIES = (
     id: `save/${kind}`,
     group: 'commands',
     title,
-    keywords: 'export download spreadsheet slide 스프레드시트 슬라이드 내보내기 내려받기 다운로드',
+    keywords:
+      'export download spreadsheet slide mermaid xstate 스프레드시트 슬라이드 내보내기 내려받기 다운로드',
     run: ({ store }) => changeView(store, { shareOpen: kind }),
   }),
 );

@@ -2,10 +2,7 @@
 
 import './follow.css';
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { saveFile } from '../../../components/saveFile';
 import type { ObjectLife } from '../../../explain/object-changes/types';
-import { lazyImport } from '../../../hooks/lazyModule';
-import { useCopy } from '../../../hooks/useCopy';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { useRunQuery } from '../../../hooks/useRunQuery';
 import { useSize } from '../../../hooks/useSize';
@@ -16,11 +13,8 @@ import { drawMarks } from '../../../viz/drawMarks';
 import type { Mark } from '../../../viz/marks';
 import { formatObjectId, stopFollowing } from './followObject';
 import { followTexts } from './followTexts';
-import { formatMermaid } from './formatMermaid';
 import { layoutSequence } from './layoutSequence';
 import { buildSequenceRows } from './sequenceRows';
-
-const loadExport = lazyImport(() => import('../../../viz/capture/domToSvg'));
 
 /** Time between queries while the run grows. */
 const POLL_MS = 500;
@@ -52,8 +46,6 @@ export default function FollowView({ id, layout }: { id: string; layout: LayoutV
   const texts = followTexts[lang];
   const [hasStatusWrites, setHasStatusWrites] = useState(false);
   const [expanded, setExpanded] = useState<ReadonlySet<string>>(new Set());
-  const [hasSaveFailed, setSaveFailed] = useState(false);
-  const [copyState, copy] = useCopy();
   const [sheet, size] = useSize<HTMLDivElement>();
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus(), []);
@@ -89,14 +81,12 @@ export default function FollowView({ id, layout }: { id: string; layout: LayoutV
 
   const name = formatObjectId(id);
   const title = texts.title(name);
-  const fileName = id.replaceAll('/', '-');
   const remarks = [
     ...(life && life.shownPodCount < life.podCount
       ? [texts.somePods(life.shownPodCount, life.podCount)]
       : []),
     ...(life?.omittedWriteCount ? [texts.omitted(life.omittedWriteCount)] : []),
   ];
-  const getMermaid = () => formatMermaid(title, rows, remarks);
 
   function goToRow(key: string | null): void {
     const row = rows.find((candidate) => candidate.key === key);
@@ -106,18 +96,6 @@ export default function FollowView({ id, layout }: { id: string; layout: LayoutV
     const keys = new Set(expanded);
     if (!keys.delete(row.key)) keys.add(row.key);
     setExpanded(keys);
-  }
-
-  async function saveSvg(): Promise<void> {
-    const { captureSvgImage } = await loadExport();
-    const element = sheet.current;
-    if (element === null) return;
-    // The header sticks to the top of the window, and must be captured in its own place.
-    element.classList.add('is-captured');
-    const { svg } = await captureSvgImage(element, title, title).finally(() =>
-      element.classList.remove('is-captured'),
-    );
-    saveFile(`${fileName}.svg`, svg, 'image/svg+xml');
   }
 
   return (
@@ -143,43 +121,7 @@ export default function FollowView({ id, layout }: { id: string; layout: LayoutV
             {texts.showStatus(life.statusWriteCount)}
           </label>
         )}
-        {rows.length > 0 && (
-          <div className="follow-exports">
-            <button
-              type="button"
-              className="btn"
-              onClick={() =>
-                saveSvg().then(
-                  () => setSaveFailed(false),
-                  () => setSaveFailed(true),
-                )
-              }
-            >
-              {texts.saveSvg}
-            </button>
-            <button
-              type="button"
-              className="btn"
-              onClick={() => saveFile(`${fileName}.mmd`, getMermaid(), 'text/plain')}
-            >
-              {texts.saveMermaid}
-            </button>
-            <button
-              type="button"
-              className="btn"
-              aria-live="polite"
-              onClick={() => copy(getMermaid())}
-            >
-              {
-                { idle: texts.copyMermaid, copied: texts.copied, failed: texts.copyFailed }[
-                  copyState
-                ]
-              }
-            </button>
-          </div>
-        )}
       </header>
-      {hasSaveFailed && <p role="alert">{texts.saveFailed}</p>}
       {life?.steps.length === 0 && <p role="status">{texts.empty}</p>}
       <div className="follow-scroll">
         <div ref={sheet} className="follow-sheet">
