@@ -45,8 +45,6 @@ test('a step opens its component, and the next command skips the rest', SMOKE, a
   expect(await snapshot(page)).toMatchObject({ branch: 'B' });
   await page.getByRole('button', { name: /^\d steps$/ }).click();
   await expect(card(page)).toHaveCount(2);
-  await button(page, 'Sequence diagram').first().click();
-  await expect(page.getByRole('heading', { name: 'The life of deployment/web' })).toBeVisible();
 });
 
 test('a link opens in the middle of a command, and the pace is remembered', async ({

@@ -93,7 +93,7 @@ export interface LinkViewState {
   readonly option?: string;
   /** Id of the workload to draw, if the focus does not determine it. */
   readonly workload?: string;
-  /** Id of the pod or workload whose sequence diagram is shown. */
+  /** From older links, which showed this object's sequence diagram. It is selected instead. */
   readonly followed?: string;
   /** Opens the failure table: a number of instances, and perhaps a cell, as in `3/etcd/write`. */
   readonly failures?: string;

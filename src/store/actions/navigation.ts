@@ -31,7 +31,6 @@ export function showLinkedPage(store: Store, { place, view, extraView, loadsRun 
     place,
     view: {
       ...state.view,
-      followed: '',
       failures: '',
       ...view,
       dock: view.failures ? 'failures' : null,

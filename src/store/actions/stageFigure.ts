@@ -5,6 +5,6 @@ export function showStageFigure(store: Store): void {
   store.setState((state) => {
     if (state.place.page !== 'stage') return state;
     const { panels: _, ...place } = state.place;
-    return { place, view: { ...state.view, followed: '', tab: '' } };
+    return { place, view: { ...state.view, tab: '' } };
   });
 }

@@ -36,7 +36,6 @@ import {
 import { selectVisibleChain } from '../../session/playback/chainNavigation';
 import { getStepPosition } from '../../session/playback/trackSegments';
 import { canShowVotes } from '../../tools/activity/poll';
-import { canFollow, followObject, formatObjectId } from '../../tools/sequence-diagram/followObject';
 import { getActionEntries } from './actionEntries';
 import { getAuthoringEntries } from './authoringEntries';
 import {
@@ -84,7 +83,6 @@ export function buildPaletteEntries(
   return [
     ...getEntityEntries(state),
     ...getWhyEntries(state),
-    ...getFollowEntries(state),
     ...getChangesEntries(state),
     ...(canAct(state) ? getActionEntries(buildActionScene(instant.objects)) : []),
     ...getLessonEntries(state),
@@ -356,19 +354,6 @@ function getEntityEntries({ instant }: State): PaletteEntry[] {
       run: ({ select }) => select({ kind: 'entity', id }),
     }),
   );
-}
-
-function getFollowEntries({ instant }: State): PaletteEntry[] {
-  return [...instant.objects.keys()].filter(canFollow).map((id) => {
-    const name = formatObjectId(id);
-    return {
-      id: `follow/${id}`,
-      group: 'commands',
-      title: { en: `Follow ${name}`, ko: `${name} 따라가기` },
-      keywords: 'sequence diagram mermaid 시퀀스 다이어그램',
-      run: ({ store }) => followObject(store, id),
-    };
-  });
 }
 
 function getChangesEntries({ run }: State): PaletteEntry[] {

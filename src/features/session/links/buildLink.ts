@@ -106,7 +106,6 @@ export async function buildLink(state: State): Promise<Link> {
       ...(view.tab !== '' && { tab: view.tab }),
       ...(view.request !== '' && { request: view.request }),
       ...(view.option !== '' && { option: view.option }),
-      ...(view.followed !== '' && { followed: view.followed }),
       ...(view.dock === 'failures' && { failures: view.failures || '1' }),
       ...(workload !== '' && { workload }),
       ...(focus !== null && { focus }),

@@ -61,7 +61,6 @@ export function getMomentKey(state: State): string | null {
       view.tab,
       view.request,
       view.option,
-      view.followed,
       view.dock === 'failures' && view.failures,
       getPinnedWorkload(state),
       toLinkStory(state),

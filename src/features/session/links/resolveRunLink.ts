@@ -299,7 +299,6 @@ async function resolveCurrentRun(
       tab: view.tab ?? '',
       request: view.request ?? '',
       option: view.option ?? '',
-      ...(view.followed !== undefined && { followed: view.followed }),
       ...(view.failures !== undefined && { failures: view.failures }),
       setting: '',
     },
@@ -323,7 +322,8 @@ async function resolveCurrentRun(
       moment: storyStart ? { at: storyStart - 1 } : getInitialSeekTarget(view, scenario),
       // A lesson starts with nothing selected, because a selection opens an explanation.
       selection: parseSelection(
-        view.focus ??
+        view.followed ??
+          view.focus ??
           (isLesson || isWhatIf || view.stepEnd !== undefined || view.workload
             ? null
             : scenario.focus),

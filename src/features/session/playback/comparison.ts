@@ -44,7 +44,6 @@ export async function compareWith(
   showComparison(store, comparison);
   // Two pictures need the side panel's room, unless a lesson's text is there.
   if (plan.start !== null) changeView(store, { maximized: true });
-  if (!isLinked) changeView(store, { followed: '' });
   if (plays) play(context, null);
   context.loadDifference();
 }

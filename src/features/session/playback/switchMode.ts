@@ -80,7 +80,7 @@ async function leaveWhatIf(store: Store, session: Session, to?: number): Promise
     trial,
     isReturn: true,
   };
-  changeView(store, { dock: null, consoleLine: null, cutting: null, followed: '' });
+  changeView(store, { dock: null, consoleLine: null, cutting: null });
   await session.open({
     input,
     branchSet: left?.branchSet ?? getInitialBranchSet(input.scenario, view.lang, [], undefined),

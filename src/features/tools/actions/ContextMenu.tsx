@@ -7,8 +7,6 @@ import { parseSelection } from '../../../store/selection';
 import type { Session } from '../../../store/services/session';
 import { changeView, type Store, select } from '../../../store/store';
 import type { ViewObjects } from '../../../store/viewObjects';
-import { FollowButton } from '../sequence-diagram/FollowButton';
-import { canFollow } from '../sequence-diagram/followObject';
 import type { Choice } from './choice';
 import { keepAllowed, listEntityChoices, resolveTargetIds } from './choices';
 import { listHostChoices } from './hostChoices';
@@ -57,7 +55,7 @@ export function ContextMenu({ opensOnClick = false, onAct }: ContextMenuProps) {
       const state = store.getState();
       if (mark === null || (!labRules && getActionObstacle(state) !== 'none')) return false;
       const offered = listOffered({ store, labRules }, state.instant.objects, id);
-      if (offered.length === 0 && (labRules || !canFollow(id))) return false;
+      if (offered.length === 0) return false;
       if (!labRules)
         select(store, parseSelection(resolveTargetIds(state.instant.objects, id)[0] ?? id));
       // The keyboard reports no pointer position.
@@ -159,11 +157,6 @@ export function ContextMenu({ opensOnClick = false, onAct }: ContextMenuProps) {
           >
             {DETAILS[lang]}
           </button>
-        </li>
-      )}
-      {!labRules && canFollow(anchor.id) && (
-        <li>
-          <FollowButton id={anchor.id} />
         </li>
       )}
     </ul>

@@ -3,8 +3,6 @@ import { Dropdown, MenuButton } from '../../../components/Dropdown';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { getActionObstacle } from '../../../store/actionSelectors';
 import { openMapPart } from '../../../store/panelSelectors';
-import { FollowButton } from '../sequence-diagram/FollowButton';
-import { canFollow } from '../sequence-diagram/followObject';
 import { performChoice } from './choice';
 import { keepAllowed, listEntityChoices } from './choices';
 import { menuTexts } from './menuItems';
@@ -22,8 +20,7 @@ export default function EntityActions({ id }: { id: string }) {
   const isDisabled = useOrreryState((state) => getActionObstacle(state) !== 'none');
   const choices = keepAllowed(listEntityChoices(objects, id), useAllowsAction());
   const { session, store, labRules } = useOrrery();
-  const isFollowable = labRules === undefined && canFollow(id);
-  if (choices.length === 0 && !isFollowable) return null;
+  if (choices.length === 0) return null;
   const ranked = [
     ...new Set([
       ...MAIN_CHOICES.flatMap((main) => choices.filter(({ name }) => name === main)),
@@ -35,11 +32,6 @@ export default function EntityActions({ id }: { id: string }) {
   const { moreActions } = menuTexts[lang];
   return (
     <ul className="entity-actions" aria-label={menuTexts[lang].actions}>
-      {isFollowable && (
-        <li>
-          <FollowButton id={id} className="btn" />
-        </li>
-      )}
       {/* A small node on the map has no room for this button. */}
       {labRules === undefined && id.startsWith('kubelet/') && (
         <li>

@@ -13,7 +13,6 @@ import { getStepState, getStepTone, isStalled } from '../../../store/commandStep
 import { openCommandStep } from '../../../store/openCommandStep';
 import type { Tone } from '../../../viz/marks';
 import { StepDisc } from '../../../viz/StepDisc';
-import { canFollow, followObject } from '../sequence-diagram/followObject';
 import { TextParts } from '../timeline/SentenceText';
 import { formatSkipped } from '../timeline/texts';
 import { isAtLongWait } from './stepQueries';
@@ -48,7 +47,6 @@ export function StepsCard({ command, onFold }: Props) {
   }
   // The requests to a live run are not the user's actions, so the story's bar has no marks for them.
   const isLive = useOrreryState(({ run }) => run?.input.now !== undefined);
-  const followed = steps.flatMap(({ objects }) => objects).find(canFollow);
   const renderButton = (label: string, onClick: () => void) => (
     <button type="button" onClick={onClick}>
       {label}
@@ -75,9 +73,6 @@ export function StepsCard({ command, onFold }: Props) {
       )}
       <div className="steps-links">
         {isLive && renderButton(texts.replay, () => runner.replay(command))}
-        {followed !== undefined &&
-          orrery.labRules === undefined &&
-          renderButton(texts.diagram, () => followObject(orrery.store, followed))}
         {onFold !== undefined && renderButton(texts.fold, onFold)}
         {isLive && !onFold && isUnfolding && renderButton(texts.skip, () => runner.skip())}
       </div>

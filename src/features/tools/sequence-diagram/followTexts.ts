@@ -2,7 +2,7 @@
 
 export const followTexts = {
   en: {
-    title: (name: string) => `The life of ${name}`,
+    title: (name: string) => `Sequence diagram: ${name}`,
     caption: (name: string) => `Sequence diagram of ${name}. Choose a row to go to its time.`,
     back: 'Back',
     showStatus: (count: number) => `Show workload status updates (${count})`,
@@ -18,7 +18,7 @@ export const followTexts = {
     describeRequest: (request: string) => `Request: ${request}.`,
   },
   ko: {
-    title: (name: string) => `${name}의 생애`,
+    title: (name: string) => `시퀀스 다이어그램: ${name}`,
     caption: (name: string) => `${name}의 시퀀스 다이어그램. 행을 고르면 그 시각으로 이동해요.`,
     back: '뒤로',
     showStatus: (count: number) => `워크로드 상태 갱신 보기(${count}개)`,

@@ -161,19 +161,14 @@ function answerQuestion(orrery: Orrery, question: WhyQuestion): Promise<void> {
   });
 }
 
-/**
- * Switches to the map, unless the Machines view is open and draws the `subject` of the symptom. An
- * object's sequence diagram (`view.followed`) replaces that view.
- */
+/** Switches to the map, unless the Machines view is open and draws the `subject` of the symptom. */
 function showMap(store: Store, subject: string): void {
   const state = store.getState();
   // The rest of a guide about etcd is told on the ring, and a phone has no tab that leads back.
   const isGuide = state.run?.input.scenario.lab?.parts !== undefined;
   if (isGuide && getStagePanel(state)?.name === 'raft' && /^etcd\b/.test(subject)) return;
   const canDrawHere =
-    getStagePanel(state)?.name === 'machines' &&
-    state.view.followed === '' &&
-    SUBJECT_ON_MACHINES.test(subject);
+    getStagePanel(state)?.name === 'machines' && SUBJECT_ON_MACHINES.test(subject);
   if (hasMap(state) && !canDrawHere) showMainPanel(store, 'cluster');
 }
 

@@ -17,7 +17,6 @@ test('Escape closes one thing at a time, and ends a presentation last', () => {
     cutting: { group: [] },
     maximized: true,
     dock: 'why',
-    followed: 'pod/default/web',
     presenting: 'dark',
   });
   select(context.store, { kind: 'event', id: 1 });
@@ -27,12 +26,11 @@ test('Escape closes one thing at a time, and ends a presentation last', () => {
       cutting: view.cutting,
       maximized: view.maximized,
       why: view.dock === 'why',
-      followed: view.followed,
       selection,
       presentation: view.presenting,
     }).flatMap(([name, isOpen]) => (isOpen ? name : []));
   const inOrder = listOpen(context.store.getState());
-  expect(inOrder).toHaveLength(7);
+  expect(inOrder).toHaveLength(6);
   for (const presses of inOrder.keys()) {
     GLOBAL_HANDLERS.escape(context);
     expect(listOpen(context.store.getState())).toEqual(inOrder.slice(presses + 1));
