@@ -3,12 +3,10 @@
  * pods, each owner beside its controller. A lesson adds fields, Events, nodes and a quota.
  */
 
-import { MAP_PART_NAMES } from '../../../scenario/format/panel';
-import { getColumn } from '../../../viz/arrange';
+import { getColumn, routeBetween } from '../../../viz/arrange';
 import { getFluidSize } from '../../../viz/fluidCanvas';
 import { type Area, area, getCenter } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';
-import { createOpenedFrameMark } from '../../../viz/kit/component';
 import { createLinkMark } from '../../../viz/kit/link';
 import { createNodeMark } from '../../../viz/kit/node';
 import { createNoteMark } from '../../../viz/kit/note';
@@ -17,20 +15,27 @@ import { createSheetMark, type SheetItem } from '../../../viz/kit/storedObject';
 import type { Mark } from '../../../viz/marks';
 import { layoutWithOmissions, type Omissions, type PartialLayout } from '../../../viz/omissions';
 import { nameLayers, type SheetInput } from '../../../viz/SheetFigure';
-import { openedTexts } from '../../map/opened/openedTexts';
 import type { Chain, ChainLevel } from './chain';
-import { findManager, layoutController } from './layoutController';
-import { createControllerArrow, createOwnerLine } from './layoutControllerObjects';
+import { createControllerArrow, isControllerLeftOut, layoutController } from './layoutController';
+import { addSizeToKey } from './layoutOwners';
 import {
   layoutNumberedPods,
   layoutPodGrid,
   layoutPodsInNodes,
   measureNodeWidth,
 } from './layoutPodGrid';
+import {
+  CARD_HEIGHT,
+  createManagerFrame,
+  getCardBox,
+  getManagerColumn,
+  getManagerId,
+  routeToObjects,
+  TITLE_HEIGHT,
+} from './managerColumn';
 
 const LAYERS = { pod: 'pods', node: 'nodes', kubelet: 'nodes', deployment: 'owner' };
-const COLUMN = { wide: 196, narrow: 116 };
-const [TITLE_HEIGHT, CARD_HEIGHT, NODE_HEIGHT, LINE] = [26, 44, 30, 15];
+const [NODE_HEIGHT, LINE] = [30, 15];
 const MAX_SHEET_WIDTH = 250;
 const MAX_POD_WIDTH = 132;
 const GAP = 6;
@@ -136,8 +141,8 @@ function layoutOwners(chain: Chain, input: SheetInput, gap: number): Owners {
   const { isNarrow, instant, lang } = input;
   const { objects } = instant;
   const hasFrame = chain.levels.some(({ controller }) => controller !== null);
-  const column = COLUMN[isNarrow ? 'narrow' : 'wide'];
-  const left = hasFrame ? column + (isNarrow ? 10 : 20) : isNarrow ? 0 : column / 2;
+  const column = getManagerColumn(isNarrow);
+  const left = hasFrame ? column.objectsX : isNarrow ? 0 : column.width / 2;
   const room = width - (hasFrame ? left : 2 * left);
   const [lines, things]: [Mark[], Mark[]] = [[], []];
   let [y, frameBottom] = [TITLE_HEIGHT + 2, 0];
@@ -150,10 +155,10 @@ function layoutOwners(chain: Chain, input: SheetInput, gap: number): Owners {
       if (owner)
         lines.push(createOwnerLine(sheet.key, getPort(owner, isNarrow), getPort(sheet, isNarrow)));
     if (level.controller !== null) {
-      const card = area(isNarrow ? 4 : 9, y, column - (isNarrow ? 8 : 18), CARD_HEIGHT);
+      const card = getCardBox(column, y);
       things.push(...layoutController(level.controller, { objects, lang, isActive: false }, card));
-      const route = [card.x + card.width, left - 2].map((x) => ({ x, y: y + CARD_HEIGHT / 2 }));
-      lines.push(createControllerArrow(level.controller, objects, route));
+      const isOut = isControllerLeftOut(level.controller, objects);
+      lines.push(createControllerArrow(level.controller, routeToObjects(column, card), isOut));
       frameBottom = y + CARD_HEIGHT + GAP;
     }
     things.push(...sheets, ...(note ? [note] : []));
@@ -162,10 +167,13 @@ function layoutOwners(chain: Chain, input: SheetInput, gap: number): Owners {
       note && (isNarrow || level !== chain.levels.at(-1)) ? note.y + note.height : 0;
     y = Math.max(main.y + main.height + gap, noteBottom + 2 * GAP);
   }
-  const quota = chain.quota && createQuota(chain.quota, area(0, frameBottom + GAP, column, 0));
+  const quota =
+    chain.quota && createQuota(chain.quota, area(0, frameBottom + GAP, column.width, 0));
   const note = chain.levels.at(-1)?.note;
   const underOwner = area(left, y, note && owner ? owner.x + owner.width - left : room, 0);
-  const frame = hasFrame ? [createManagerFrame(input, area(0, 0, column, frameBottom))] : [];
+  const frame = hasFrame
+    ? [createManagerFrame(getManagerId(objects), lang, area(0, 0, column.width, frameBottom))]
+    : [];
   const marks = [...frame, ...lines, ...things, ...(quota ? [quota] : [])];
   const underAll = area(0, Math.max(y, getBottom(marks) + 2 * GAP), width, 0);
   return { marks, port: owner && getPort(owner, isNarrow), underOwner, underAll };
@@ -176,14 +184,8 @@ function getPort(sheet: Area, isNarrow: boolean): Area {
   return isNarrow ? { ...sheet, width: 12 } : sheet;
 }
 
-function createManagerFrame({ instant, lang }: SheetInput, box: Area): Mark {
-  const name = MAP_PART_NAMES['controller-manager'];
-  const id = findManager('replicaSet', instant.objects)?.id ?? 'controllers';
-  const shortName = openedTexts[lang].shortNames['controller-manager'];
-  return createOpenedFrameMark(
-    { id, name, shortName, label: name, tone: 'controller-manager' },
-    box,
-  );
+function createOwnerLine(id: string, owner: Area, owned: Area): Mark {
+  return createLinkMark({ id: `owns ${id}`, route: routeBetween(owner, owned) });
 }
 
 function createQuota(quota: SheetItem, box: Area): Mark {
@@ -202,9 +204,7 @@ function layoutLevel({ sheets, note }: ChainLevel, row: Area, isNarrow: boolean)
   const height = Math.max(...shown.map(measureSheet));
   const marks = shown.map((sheet, i) => {
     const box = getColumn({ ...row, width, height }, i, shown.length, GAP);
-    // A sheet's outline cannot change its size gradually, so one of another size is a new mark.
-    const mark = createSheetMark(sheet, box);
-    return { ...mark, key: `${mark.key} ${Math.round(box.width)} ${height}` };
+    return addSizeToKey(createSheetMark(sheet, box));
   });
   const [x, y] = isNarrow ? [row.x + 14, row.y + height + 3] : [row.x + width + 10, row.y];
   const place = area(x, y, row.x + row.width - x, 7 * LINE + 6);

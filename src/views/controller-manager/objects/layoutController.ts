@@ -12,9 +12,10 @@ import type { Lang } from '../../../i18n/text';
 import { sumBy } from '../../../sim/base/kernel/lists';
 import type { ControllersView } from '../../../sim/kube/controller-runtime/types';
 import { memoizeByValue } from '../../../viz/equality';
-import type { Area } from '../../../viz/geometry';
+import { type Area, getCenter, type Point } from '../../../viz/geometry';
 import { createRoundHandle } from '../../../viz/kit/handle';
 import { createHalo, createKitMark } from '../../../viz/kit/kitMark';
+import { createArrowMark } from '../../../viz/kit/link';
 import { fitMarkText, type Mark } from '../../../viz/marks';
 import { objectsTexts } from './objectsTexts';
 
@@ -31,6 +32,8 @@ interface ControllerInput {
 const MIN_HEIGHT_FOR_JOB = 68;
 /** A narrower card has its button beside the second line. */
 const MIN_ROOMY_WIDTH = 160;
+/** From a card's middle to its first and last line. */
+const LINE_SPREAD = { usual: 8, withJob: 19 };
 
 /** The leading instance of a controller's manager, or else any. */
 export function findManager(
@@ -49,6 +52,13 @@ export function isControllerRunning(
   const manager = findManager(controller, objects);
   if (manager === undefined || manager.status === 'stopped') return false;
   return manager.isLeading && !isLeftOut(controller, manager.line.controllers);
+}
+
+export function isControllerLeftOut(
+  controller: ControllerId,
+  objects: PanelProps['instant']['objects'],
+): boolean {
+  return isLeftOut(controller, findManager(controller, objects)?.line.controllers);
 }
 
 function describeState(controller: ControllerId, manager: ManagerView, lang: Lang): string[] {
@@ -93,18 +103,57 @@ interface CardContent extends Omit<ControllerInput, 'objects'> {
 const layoutCachedCard = memoizeByValue(layoutCard);
 
 function layoutCard(controller: ControllerId, content: CardContent, box: Area): Mark[] {
-  const { lang, isActive, job, isIdle, states, flag } = content;
+  const { lang, job, flag } = content;
   const texts = objectsTexts[lang];
   const isOut = isLeftOut(controller, flag);
   const name = nameController(controller)[lang];
   const isRoomy = box.width >= MIN_ROOMY_WIDTH;
-  const [left, middle] = [isRoomy ? 9 : 5, box.height / 2];
   const hasJob = job !== undefined && isRoomy && box.height >= MIN_HEIGHT_FOR_JOB;
-  const spread = hasJob ? 19 : 8;
   const capitalize = (text: string) =>
     text.replace(/^the /, '').replace(/^./, (first) => first.toUpperCase());
   const titles = [name, CONTROLLERS[controller].title[lang]].map(capitalize);
-  const card = createKitMark(
+  const card = { ...content, titles, job: hasJob ? job : undefined, isOut, hasButton: true };
+  const item = {
+    id: `leave/${controller}`,
+    label: (isOut ? texts.takeIn : texts.leaveOut)(name),
+    action: createControllerSwitch(controller, flag),
+  };
+  const center = {
+    x: box.x + box.width - (isRoomy ? 17 : 11),
+    y: getCenter(box).y + (hasJob ? -LINE_SPREAD.withJob : isRoomy ? 0 : 7.5),
+  };
+  return [
+    createControllerCard(controller, card, box),
+    createRoundHandle(isOut ? 'switchOn' : 'switchOff', item, center, isRoomy ? 12 : 9),
+  ];
+}
+
+interface ControllerCard {
+  /** Each from the longest wording to the shortest. */
+  readonly titles: readonly string[];
+  readonly states: readonly string[];
+  readonly job?: string | undefined;
+  readonly isActive: boolean;
+  /** Its process is off, or waits for the Lease. */
+  readonly isIdle: boolean;
+  /** `--controllers` leaves it out. */
+  readonly isOut?: boolean;
+  /** Keeps the text clear of the power button. */
+  readonly hasButton?: boolean;
+}
+
+export function createControllerCard(
+  controller: ControllerId,
+  card: ControllerCard,
+  box: Area,
+): Mark {
+  const { titles, states, job, isActive, isIdle, isOut, hasButton } = card;
+  const isRoomy = box.width >= MIN_ROOMY_WIDTH;
+  const [left, middle] = [isRoomy ? 9 : 5, box.height / 2];
+  const spread = LINE_SPREAD[job === undefined ? 'usual' : 'withJob'];
+  const width = box.width - left - 3;
+  const widthBesideButton = hasButton ? box.width - left - (isRoomy ? 32 : 22) : width;
+  return createKitMark(
     'component',
     { id: `controller/${controller}`, label: `${titles[0]}: ${states[0]}` },
     isOut ? 'fail' : CONTROLLERS[controller].manager,
@@ -119,17 +168,17 @@ function layoutCard(controller: ControllerId, content: CardContent, box: Area): 
       },
       parts: isActive ? createHalo(box, 6) : [],
       texts: [
-        ...fitMarkText(titles, [12], box.width - left - (isRoomy ? 32 : 3), {
+        ...fitMarkText(titles, [12], isRoomy ? widthBesideButton : width, {
           x: left,
           y: middle - spread,
           className: 'strong tone',
         }),
-        ...fitMarkText(hasJob ? [job] : [], [12], box.width - left - 3, {
+        ...fitMarkText(job === undefined ? [] : [job], [12], width, {
           x: left,
           y: middle + 2,
           className: '',
         }),
-        ...fitMarkText(states, [12], box.width - left - (isRoomy ? 32 : 22), {
+        ...fitMarkText(states, [12], widthBesideButton, {
           x: left,
           y: middle + spread,
           className: 'quiet',
@@ -137,17 +186,18 @@ function layoutCard(controller: ControllerId, content: CardContent, box: Area): 
       ],
     },
   );
-  const item = {
-    id: `leave/${controller}`,
-    label: (isOut ? texts.takeIn : texts.leaveOut)(name),
-    action: createControllerSwitch(controller, flag),
-  };
-  const center = {
-    x: box.x + box.width - (isRoomy ? 17 : 11),
-    y: box.y + middle + (hasJob ? -spread : isRoomy ? 0 : 7.5),
-  };
-  return [
-    card,
-    createRoundHandle(isOut ? 'switchOn' : 'switchOff', item, center, isRoomy ? 12 : 9),
-  ];
+}
+
+export function createControllerArrow(
+  controller: ControllerId,
+  route: readonly Point[],
+  isOut: boolean,
+): Mark {
+  return createArrowMark({
+    id: `from ${controller}`,
+    route,
+    isDashed: isOut,
+    tone: isOut ? 'muted' : 'controller-manager',
+    cornerRadius: 4,
+  });
 }

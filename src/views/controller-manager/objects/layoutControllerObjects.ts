@@ -5,41 +5,32 @@
  * named after the sample app, is that of Deployments.
  */
 
-import { type ControllerId, isLeftOut } from '../../../actions/controllerSwitches';
-import {
-  createApplyAction,
-  createDeleteAction,
-  SAMPLE_OBJECTS,
-} from '../../../actions/sampleObjects';
+import type { ControllerId } from '../../../actions/controllerSwitches';
+import { createApplyAction, SAMPLE_OBJECTS } from '../../../actions/sampleObjects';
 import type { PanelProps } from '../../../hooks/viewProps';
 import type { Lang } from '../../../i18n/text';
 import type { Size } from '../../../scenario/format/size';
 import type { PodView } from '../../../sim/cluster/inspection/apiserver/objectViews';
-import { getColumn, routeBetween } from '../../../viz/arrange';
 import { chooseFitting } from '../../../viz/chooseFitting';
-import { type Area, area, clamp, getCenter, insetArea, type Point } from '../../../viz/geometry';
+import { type Area, area, getCenter, insetArea, type Point } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';
-import { createFlowMark } from '../../../viz/kit/flow';
-import { createButtonHandle, createRoundHandle, measureButton } from '../../../viz/kit/handle';
-import { createArrowMark, createLinkMark, createTreeMark } from '../../../viz/kit/link';
-import { createSheetMark } from '../../../viz/kit/storedObject';
+import { createButtonHandle, measureButton } from '../../../viz/kit/handle';
 import type { Mark } from '../../../viz/marks';
 import { measureTracks, placeRow, splitRow, splitStack } from '../../../viz/stack';
-import { measureText, truncateEnd } from '../../../viz/text';
+import { truncateEnd } from '../../../viz/text';
 import type { ThingHandle } from '../../cards/thing';
 import { describeClusterPods, listWorkloads } from '../../map/clusterPods';
 import { CONTROLS_HEIGHT, getFrameInsets, isWide } from '../../map/opened/frameInsets';
-import { findManager, layoutController } from './layoutController';
+import { createControllerArrow, isControllerLeftOut, layoutController } from './layoutController';
 import {
-  FULL_NAME_STYLES,
-  layoutPodBox,
-  layoutPodRow,
-  measurePodRow,
-  type PlacedPods,
-  type PodGroup,
-  type PodStyle,
-  SHORT_NAME_STYLES,
-} from './layoutOwnedPods';
+  countColumns,
+  layoutOwnerLines,
+  layoutOwners,
+  layoutSheet,
+  type Owner,
+  type Placed,
+  type SheetRow,
+} from './layoutOwners';
 import {
   FAMILIES,
   type Family,
@@ -64,32 +55,12 @@ export interface ObjectsInput {
   readonly acting: ControllerId | null;
 }
 
-/** An object's card and its position. `sheet` is null for the column of pods without an owner. */
-interface Placed {
-  readonly sheet: Sheet | null;
-  readonly box: Area;
-}
-
-interface SheetRow {
-  readonly placed: readonly Placed[];
-  readonly marks: readonly Mark[];
-  /** The pods under each card, if the next row is a row of pods. */
-  readonly pods?: readonly PlacedPods[];
-}
-
 export const BACK_BUTTON_ID = 'show/deployments';
 const ROW = { min: 32, max: 50, grow: 1.5 };
 const ROW_GAP = { min: 3, max: 52 };
 const GAP = 6;
 const ARROW_INSET = 13;
 const MAX_SHEET_WIDTH = 180;
-/** A narrower sheet has its delete button (a cross) beside its second line, if it fits there. */
-const MIN_ROOMY_WIDTH = 128;
-/** The width that the delete button takes from a line of text. */
-const DELETE_SPACE = { roomy: 20, narrow: 12 };
-const MIN_COLUMN_WIDTH = 52;
-/** The narrowest card that can spell out an owner's kind and counts. */
-const MIN_LABELED_WIDTH = 98;
 /** The width that a Deployment's card keeps for its text before it gets a second button. */
 const MIN_DEPLOYMENT_WIDTH = 90;
 const BUTTON_HEIGHT = 28;
@@ -123,9 +94,12 @@ export function layoutControllerObjects(input: ObjectsInput): Mark[] {
     const podRow = controllers[index + 1] === null ? rows[index + 1]?.row : undefined;
     const current =
       podRow && sheets.length > 0
-        ? layoutOwners(input, sheets, row, podRow, controllers.at(-1) === null ? bottom : null)
+        ? layoutOwners(listOwners(input, sheets), row, podRow, {
+            lang,
+            bottom: controllers.at(-1) === null ? bottom : null,
+          })
         : layoutSheets(input, rowController, sheets, row);
-    lines.push(...layoutLines(above, current));
+    lines.push(...layoutOwnerLines(above, current));
     shapes.push(...current.marks);
     firstInRow.push(current.marks[0]);
     above = current;
@@ -135,7 +109,11 @@ export function layoutControllerObjects(input: ObjectsInput): Mark[] {
     const target = firstInRow[MAKERS.includes(controller) ? index + 1 : index];
     const bendX = row.x - (isWide(size) ? 15 : 10);
     return target
-      ? createControllerArrow(controller, objects, routeArrow(card, bendX, target))
+      ? createControllerArrow(
+          controller,
+          routeArrow(card, bendX, target),
+          isControllerLeftOut(controller, objects),
+        )
       : [];
   });
   return [...arrows, ...lines, ...shapes];
@@ -202,9 +180,9 @@ export function splitColumns(band: Area, size: Size): { card: Area; row: Area } 
 
 /** The garbage collector is shown only while it is acting, or disabled by `--controllers`. */
 function showsCollector({ objects, family, acting }: ObjectsInput): boolean {
-  const flag = findManager('garbageCollector', objects)?.line.controllers;
   return (
-    family === 'shop' && (acting === 'garbageCollector' || isLeftOut('garbageCollector', flag))
+    family === 'shop' &&
+    (acting === 'garbageCollector' || isControllerLeftOut('garbageCollector', objects))
   );
 }
 
@@ -237,10 +215,6 @@ function chooseSheets(
     .sort((a, b) => getOrder(a) - getOrder(b));
 }
 
-function countColumns({ width }: Area): number {
-  return Math.max(1, Math.floor((width + GAP) / (MIN_COLUMN_WIDTH + GAP)));
-}
-
 function layoutSheets(
   input: ObjectsInput,
   controller: ControllerId,
@@ -257,7 +231,7 @@ function layoutSheets(
     { gap: GAP },
   );
   const placed = boxes.map((box, i) => ({ sheet: sheets[i] ?? null, box }));
-  return { placed, marks: placed.flatMap((it) => layoutSheet(input, it)) };
+  return { placed, marks: placed.flatMap((it) => layoutSheet(it, input.lang)) };
 }
 
 /** The Deployment's card has the buttons that roll out a new version. */
@@ -275,57 +249,14 @@ function layoutDeployment(input: ObjectsInput, sheet: Sheet, row: Area): SheetRo
   const buttons = [fullButtons, shortButtons].find(fits) ?? fullButtons.slice(0, 1);
   const [, controls] = splitRow(row, [{}, measure(buttons)]);
   const placed = { sheet, box: row };
-  const card = layoutSheet(input, placed, controls.width);
+  const card = layoutSheet(placed, input.lang, controls.width);
   return {
     placed: [placed],
     marks: [...card, ...placeRow(controls, buttons, { gap: BUTTON_GAP })],
   };
 }
 
-/**
- * Divides the row among the owners by the width that their pods need. `bottom` is null if another
- * row follows. Otherwise, pods wrap down to it instead of shortening their names.
- */
-function layoutOwners(
-  input: ObjectsInput,
-  sheets: readonly (Sheet | null)[],
-  row: Area,
-  podRow: Area,
-  bottom: number | null,
-): SheetRow {
-  const { lang } = input;
-  const groups = groupPods(input, sheets);
-  const gap = sheets.length > countColumns(row) ? 2 : GAP;
-  const equalWidth = getColumn(row, 0, sheets.length, gap).width;
-  const minWidth = Math.min(
-    equalWidth,
-    clamp(0.7 * equalWidth, MIN_LABELED_WIDTH, MIN_ROOMY_WIDTH),
-  );
-  const listWidths = (podStyle: PodStyle) =>
-    groups.map((group) => Math.max(minWidth, measurePodRow(group, podStyle, lang)));
-  // While pods replace each other, their suffixes matter more than their workload's name.
-  const shortStyles = SHORT_NAME_STYLES.filter(
-    ({ omits }) => omits !== 'suffix' || groups.length === 1,
-  );
-  const podStyle = [...FULL_NAME_STYLES, ...(bottom === null ? shortStyles : [])].find(
-    (it) => measureTracks(listWidths(it), gap) <= row.width + 0.01,
-  );
-  // The narrow columns take what is left, so that all are equal where they can be.
-  const tracks = (podStyle ? listWidths(podStyle) : groups.map(() => minWidth)).map((min) => ({
-    min,
-    max: equalWidth,
-  }));
-  const boxes = splitRow(row, tracks, { gap });
-  const placed = boxes.map((box, i) => ({ sheet: sheets[i] ?? null, box }));
-  const pods = groups.map((group, i) => {
-    const cell = { ...(boxes[i] ?? row), y: podRow.y };
-    if (podStyle) return layoutPodRow(group, podStyle, cell, lang);
-    return layoutPodBox(group, bottom === null ? cell : { ...cell, height: bottom - cell.y }, lang);
-  });
-  return { placed, pods, marks: placed.flatMap((it) => layoutSheet(input, it)) };
-}
-
-function groupPods(input: ObjectsInput, sheets: readonly (Sheet | null)[]): PodGroup[] {
+function listOwners(input: ObjectsInput, sheets: readonly (Sheet | null)[]): Owner[] {
   const { objects } = input;
   const userPods = listUserPods(objects);
   const items = describeClusterPods(userPods, listWorkloads(objects));
@@ -334,41 +265,8 @@ function groupPods(input: ObjectsInput, sheets: readonly (Sheet | null)[]): PodG
       ? userPods.filter(({ owner, node }) => [owner, `node/${node}`].includes(sheet.id))
       : listOrphanPods(input);
     const pods = ownedPods.flatMap(({ id }) => items.get(id) ?? []);
-    return { id: sheet?.id ?? 'no owner', pods, lacksPods: Boolean(sheet?.missing) };
+    return { sheet, pods };
   });
-}
-
-/** `reserved` is the width that buttons take at the sheet's right end. */
-function layoutSheet({ lang }: ObjectsInput, { sheet, box }: Placed, reserved = 0): Mark[] {
-  const texts = objectsTexts[lang];
-  if (sheet === null)
-    return [createBoxMark({ id: 'no owner', variant: 'empty', text: texts.noOwner }, box)];
-  const { id, titles, summaries, isUnhealthy, endpoints, podTone } = sheet;
-  const [kind = '', ...path] = id.split('/');
-  const [isRoomy, isAligned] = [box.width >= MIN_ROOMY_WIDTH, box.width >= 60];
-  const textWidth = box.width - reserved - (isAligned ? 12 : 2);
-  const widthBesideDelete = textWidth - DELETE_SPACE[isRoomy ? 'roomy' : 'narrow'];
-  const fitsDelete =
-    isAligned &&
-    summaries.some((summary) => summary !== '' && measureText(summary, 12) <= widthBesideDelete);
-  const canDelete =
-    (isRoomy || fitsDelete) &&
-    !endpoints &&
-    !['node', 'serviceaccount', 'deployment'].includes(kind);
-  const toLine = (wordings: readonly string[], maxWidth: number, style: string) =>
-    truncateEnd(chooseFitting(wordings, maxWidth, style), 12, maxWidth + 2, style);
-  const lines = [
-    toLine(titles, canDelete && isRoomy ? widthBesideDelete : textWidth, 'strong'),
-    toLine(summaries, canDelete ? widthBesideDelete : textWidth, ''),
-  ];
-  const item = { id, label: `${titles[0]}: ${summaries[0]}`, lines, isAligned };
-  const mark = createSheetMark({ ...item, podTone, tone: isUnhealthy ? 'fail' : 'muted' }, box);
-  if (!canDelete) return [mark];
-  const action = createDeleteAction(`${kind}/${path.at(-1)}`);
-  const handle = { id: `delete/${id}`, label: texts.delete(titles[0] ?? ''), action };
-  const [inset, drop] = isRoomy ? [13, 3] : [9, 7.5];
-  const center = { x: box.x + box.width - inset, y: getCenter(box).y + drop };
-  return [mark, createRoundHandle('delete', handle, center)];
 }
 
 /**
@@ -395,64 +293,4 @@ function layoutEmptyRow(controller: ControllerId, lang: Lang, row: Area): Mark[]
 function createButton(handle: ThingHandle, text = handle.text): Mark {
   const box = area(0, 0, measureButton({ text }).width - GAP, BUTTON_HEIGHT);
   return createButtonHandle({ ...handle, text, label: handle.text }, box);
-}
-
-export function createControllerArrow(
-  controller: ControllerId,
-  objects: ObjectsInput['objects'],
-  route: readonly Point[],
-): Mark {
-  const isOut = isLeftOut(controller, findManager(controller, objects)?.line.controllers);
-  const tone = isOut ? 'muted' : 'controller-manager';
-  return createArrowMark({
-    id: `from ${controller}`,
-    route,
-    isDashed: isOut,
-    tone,
-    cornerRadius: 4,
-  });
-}
-
-export function createOwnerLine(id: string, owner: Area, owned: Area): Mark {
-  return createLinkMark({ id: `owns ${id}`, route: routeBetween(owner, owned) });
-}
-
-/** The lines that reach a row from the one above, and those from its sheets to their pods. */
-function layoutLines(above: SheetRow, { placed, pods = [] }: SheetRow): Mark[] {
-  const connect = ({ sheet, box }: Placed, owned: readonly { readonly box: Area }[] = []) =>
-    sheet && owned.length > 0
-      ? createTreeMark(
-          { id: `owned by ${sheet.id}` },
-          box,
-          owned.map((it) => it.box),
-        )
-      : [];
-  return [
-    ...above.placed.flatMap((owner) =>
-      connect(
-        owner,
-        placed.filter(({ sheet }) => sheet && sheet.owner === owner.sheet?.id),
-      ),
-    ),
-    ...placed.flatMap((owner, i) => connect(owner, pods[i]?.lineTargets)),
-    ...placed.flatMap(({ sheet, box }) =>
-      sheet?.endpoints ? createEndpointLines(sheet.endpoints, above.pods ?? [], box) : [],
-    ),
-  ];
-}
-
-/** The lines from an EndpointSlice to the pods that it lists. */
-function createEndpointLines(
-  endpoints: readonly string[],
-  pods: readonly PlacedPods[],
-  slice: Area,
-): Mark {
-  const served = pods
-    .flatMap(({ lineTargets }) => lineTargets)
-    .flatMap(({ ids, box }) => (ids.some((id) => endpoints.includes(id)) ? box : []));
-  const routes = served.map((box) =>
-    [box.y + box.height, slice.y].map((y) => ({ x: getCenter(box).x, y })),
-  );
-  const width = Math.min(7, ...served.map((box) => box.width / 2));
-  return createFlowMark({ id: 'endpoints', routes, tone: 'ok', width });
 }
