@@ -15,7 +15,6 @@ import {
 import { getColumn } from '../../../viz/arrange';
 import { chooseFitting } from '../../../viz/chooseFitting';
 import { type Area, getCenter, insetArea } from '../../../viz/geometry';
-import { createFrameMark } from '../../../viz/kit/component';
 import { createButtonHandle, createSwitchHandle, measureButton } from '../../../viz/kit/handle';
 import { createLabelMark } from '../../../viz/kit/label';
 import type { Mark } from '../../../viz/marks';
@@ -42,6 +41,7 @@ import {
   measureMachines,
 } from './layoutMachines';
 import { countMissingDisks } from './pendingResources';
+import { createProviderFrame } from './providerFrame';
 import type { CloudProviderInput, ProviderInput, ProviderLesson } from './providerInput';
 import { providerTexts } from './providerTexts';
 
@@ -146,14 +146,22 @@ export function layoutProvider(
     ? Math.min(unattached.length, Math.floor(inside.width / MIN_DISK_WIDTH))
     : 0;
   const marks = [
-    createProviderFrame(input, provider, title, bounds, arrowMargin),
+    createProviderFrame(
+      {
+        title,
+        hasOutage: provider.terms.outage,
+        indent: arrowMargin,
+        ...(lesson && { label: title }),
+      },
+      bounds,
+    ),
     ...(lesson ? layoutNotice(lesson, bounds, titleWidth) : []),
     ...outage,
     ...balancers,
     ...layoutUnattachedDisks(unattached, placeBoxes(rows.disks, diskCount), lang),
     ...(shows('routes') ? layoutRoutes(input, provider, machines, rows.routes) : []),
     ...machines.flatMap((machine) =>
-      layoutMachine({ lang, isLesson: lesson !== undefined }, machine),
+      layoutMachine({ lang, isDeletable: lesson === undefined }, machine),
     ),
     ...(input.hidesControls
       ? []
@@ -188,25 +196,6 @@ function getTitle(
   // Outside a lesson, the users' icon is in the middle of the title's row, so the title must be
   // short.
   return lesson ? `${name} · ${texts.someMachines(shown, all)}` : texts.someMachines(shown, all);
-}
-
-function createProviderFrame(
-  { lesson }: ProviderInput,
-  { terms: restrictions }: ProviderView,
-  title: string,
-  bounds: Area,
-  indent: number,
-): Mark {
-  const frame = createFrameMark(
-    { id: 'provider', title, kind: 'outside', ...(lesson && { label: title }) },
-    bounds,
-  );
-  return {
-    ...frame,
-    texts: (frame.texts ?? []).map((text) => ({ ...text, x: text.x + indent })),
-    className: frame.className.replace('tone-muted', `tone-${restrictions.outage ? 'fail' : TONE}`),
-    body: { ...frame.body, radius: 14, fill: 'wash', stroke: 'tone' },
-  };
 }
 
 function layoutOutageSwitch(

@@ -1,5 +1,6 @@
 /** Lays out the machines in the cloud provider's picture, with their pods, disks and routes. */
 
+import type { Lang } from '../../../i18n/text';
 import type {
   CloudMachine,
   ProviderView,
@@ -28,7 +29,7 @@ import type { ProviderInput } from './providerInput';
 import { providerTexts } from './providerTexts';
 
 interface MachineContent {
-  readonly machine: CloudMachine;
+  readonly machine: Pick<CloudMachine, 'name' | 'state'>;
   /** The lines under its name, each from the longest wording to the shortest. */
   readonly status: readonly {
     readonly wordings: readonly string[];
@@ -90,6 +91,12 @@ function chooseMachines(machines: readonly CloudMachine[], width: number): Cloud
   return keepHighest(machines, capacity, ({ state }) => Number(state !== 'running'));
 }
 
+/** A running machine has no words under its name. */
+export function describeMachineState(state: CloudMachine['state'], lang: Lang): string[] {
+  const { deleted, stopped } = providerTexts[lang];
+  return state === 'running' ? [] : [state === 'deleted' ? deleted : stopped];
+}
+
 function describeStatus(
   { objects, lang, clusterSide, lesson }: ProviderInput,
   { name, state }: CloudMachine,
@@ -102,8 +109,7 @@ function describeStatus(
     : taints.includes('/unschedulable')
       ? texts.cordoned
       : [];
-  const machineStatus =
-    state === 'running' ? [] : [state === 'deleted' ? texts.deleted : texts.stopped];
+  const machineStatus = describeMachineState(state, lang);
   const nodeStatus = clusterSide?.describeNode(name) ?? {
     wordings: machineStatus.length > 0 ? [] : taintWordings,
     isUnhealthy: true,
@@ -157,7 +163,7 @@ export function measureMachines(machines: Machines): number {
 export const layoutMachine = memoizeByValue(createMachineMarks);
 
 function createMachineMarks(
-  { lang, isLesson }: Pick<ProviderInput, 'lang'> & { readonly isLesson: boolean },
+  { lang, isDeletable }: { readonly lang: Lang; readonly isDeletable: boolean },
   { machine: { name, state }, status, pods, apps, disks, box }: MachineContent,
 ): Mark[] {
   const texts = providerTexts[lang];
@@ -174,7 +180,9 @@ function createMachineMarks(
   );
   const nameWidth = measureText(name, 12, 'strong');
   const canDelete =
-    state !== 'deleted' && !isLesson && box.width >= Math.max(MIN_WIDTH_FOR_DELETE, nameWidth + 26);
+    state !== 'deleted' &&
+    isDeletable &&
+    box.width >= Math.max(MIN_WIDTH_FOR_DELETE, nameWidth + 26);
   const title = canDelete
     ? markText(name, 7, 12, 12, 'strong')
     : markText(truncateText(name, 12, box.width, 'strong'), box.width / 2, 12, 12, 'strong middle');

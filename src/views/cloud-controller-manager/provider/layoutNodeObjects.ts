@@ -20,7 +20,6 @@ import { createArrowMark, createLinkMark } from '../../../viz/kit/link';
 import { createMessageMark, measureMessage } from '../../../viz/kit/message';
 import { createNodeMark } from '../../../viz/kit/node';
 import { createPodMark } from '../../../viz/kit/pod';
-import { createStoredObjectMark } from '../../../viz/kit/storedObject';
 import { type Mark, markText } from '../../../viz/marks';
 import type { PartialLayout } from '../../../viz/omissions';
 import type { SheetInput } from '../../../viz/SheetFigure';
@@ -31,6 +30,7 @@ import { findCall } from '../cloudCalls';
 import { findCloudView, itemExists } from '../cloudItems';
 import { cloudTexts } from '../cloudTexts';
 import { describeProviderProblem } from './clusterSide';
+import { createNodeObjectMark } from './nodeObject';
 import { nodeObjectTexts } from './nodeObjectTexts';
 
 interface Context extends SheetInput {
@@ -322,16 +322,9 @@ function layoutNode(ctx: Context, column: Column): Mark[] {
   }
   const { isReady, zone } = stored;
   const label = isSkipped(ctx, column) ? texts.skippedExplanation : item.label;
-  const card = createStoredObjectMark({ ...item, label, kind: '', name: '' }, nodeBox);
-  const name = truncateText(node.name, 12, nodeBox.width - 60, 'strong');
-  const header = [
-    markText(name, PADDING, 14, 12, 'strong'),
-    isReady
-      ? markText('Ready', nodeBox.width - 14, 14, 12, 'right quiet')
-      : markText('NotReady', nodeBox.width - 3, 17, 12, 'right strong no'),
-  ];
+  const card = createNodeObjectMark({ ...item, label, name: node.name, isReady }, nodeBox);
   return [
-    { ...card, texts: header, origin: getCenter(getKubeletBox(column.machineBox)) },
+    { ...card, origin: getCenter(getKubeletBox(column.machineBox)) },
     createTaintField(ctx, column, label),
     createZoneField(ctx, column, zone),
   ];
