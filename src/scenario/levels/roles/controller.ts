@@ -28,6 +28,7 @@ import { toCountChange } from '../../../sim/control-plane/controller-manager/mov
 import type { ApiRequest } from '../../../sim/kube/api/api';
 import { isReady } from '../../../sim/kube/api/conditions';
 import type { Deployment, Node, Pod, ReplicaSet } from '../../../sim/kube/api/types';
+import { REVISION_ANNOTATION } from '../../../sim/kube/api/wellKnownNames';
 import type { ClusterWorld } from '../../../sim/kube/contract/contract';
 import { getControllerRef } from '../../../sim/kube/controller-runtime/caches';
 import { isPodActive } from '../../../sim/kube/controller-runtime/pods';
@@ -55,21 +56,26 @@ export type ShownPod = Pick<
   'name' | 'node' | 'phase' | 'printedStatus' | 'isReady' | 'isEnding'
 >;
 
+export interface ReplicaSetName {
+  readonly name: string;
+  /** Its Deployment's revision, or 0 if it has none. */
+  readonly revision: number;
+}
+
 /** What the ReplicaSet controller's cache holds. */
-interface CountCache {
+interface CountCache extends ReplicaSetName {
   readonly wanted: number;
   /** The active pods, oldest first. */
   readonly pods: readonly ShownPod[];
   readonly news: CountNews | null;
 }
 
-export interface CountPicture {
+export interface CountPicture extends ReplicaSetName {
   readonly type: 'count';
   readonly wanted: number;
   readonly pods: readonly ShownPod[];
   /** Null while the controller's process is down. */
   readonly cache: CountCache | null;
-  readonly nodes: readonly string[];
   readonly users: UsersState | null;
 }
 
@@ -77,8 +83,7 @@ export interface CountBoard extends CountCache {
   readonly type: 'count';
 }
 
-export interface ShownReplicaSet {
-  readonly name: string;
+export interface ShownReplicaSet extends ReplicaSetName {
   readonly image: string;
   readonly size: number;
   readonly available: number;
@@ -86,6 +91,8 @@ export interface ShownReplicaSet {
 
 export interface RolloutBoard {
   readonly type: 'rollout';
+  /** The Deployment's name. */
+  readonly name: string;
   readonly wanted: number;
   /** Oldest first, so the new ReplicaSet is last. Old ReplicaSets without pods are left out. */
   readonly sets: readonly ShownReplicaSet[];
@@ -147,15 +154,16 @@ function observe(world: ClusterWorld, context: ObserverContext): ControllerPictu
   if (kinds.includes('rollout')) {
     const deployment = (Object.values(objects.deployments ?? {}) as Deployment[]).find(isInDefault);
     const wanted = deployment?.spec.replicas ?? 0;
-    return { type: 'rollout', wanted, sets: listShownSets(sets, pods), users };
+    const name = deployment?.metadata.name ?? '';
+    return { type: 'rollout', name, wanted, sets: listShownSets(sets, pods), users };
   }
   const [set] = sets;
   return {
     type: 'count',
+    ...readName(set),
     wanted: set?.spec.replicas ?? 0,
     pods: listPods(set, pods),
     cache: observeCache(world, context),
-    nodes: Object.keys(nodes).sort(),
     users,
   };
 }
@@ -173,6 +181,7 @@ function observeCache(
   const lastMove = world.script.turns?.at(-1)?.event ?? 0;
   const sinceLastMove = events.slice(events.findLastIndex(({ id }) => id <= lastMove) + 1);
   return {
+    ...readName(set),
     wanted: set?.spec.replicas ?? 0,
     pods: listPods(set, [...pods.objects.values()] as Pod[]),
     news: findCountNews(entity, scenario, sinceLastMove),
@@ -244,9 +253,15 @@ function toShownPods(pods: readonly Pod[]): ShownPod[] {
     });
 }
 
-function toShownSet({ metadata, spec, status }: ReplicaSet): ShownReplicaSet {
+function readName(set: Pick<ReplicaSet, 'metadata'> | undefined): ReplicaSetName {
+  const revision = Number(set?.metadata.annotations?.[REVISION_ANNOTATION] ?? 0);
+  return { name: set?.metadata.name ?? '', revision };
+}
+
+function toShownSet(set: ReplicaSet): ShownReplicaSet {
+  const { spec, status } = set;
   return {
-    name: metadata.name,
+    ...readName(set),
     image: spec.template.spec.containers[0]?.image ?? '',
     size: spec.replicas,
     available: Math.min(status?.availableReplicas ?? 0, spec.replicas),
@@ -270,11 +285,17 @@ function toBoard(
     const { deployment, old, newest } = known as RolloutKnowledge;
     const active = old.filter(({ spec }) => spec.replicas > 0).sort(compareByCreationTime);
     const sets = [...active, newest].map(toShownSet);
-    return { type: 'rollout', wanted: deployment.spec.replicas, sets };
+    return {
+      type: 'rollout',
+      name: deployment.metadata.name,
+      wanted: deployment.spec.replicas,
+      sets,
+    };
   }
   const { replicaSet, pods } = known as PodCountKnowledge;
   return {
     type: 'count',
+    ...readName(replicaSet),
     wanted: replicaSet.spec.replicas,
     pods: toShownPods(pods),
     news: findCountNews(entity, scenario, earlier),

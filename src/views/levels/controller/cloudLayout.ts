@@ -1,21 +1,32 @@
 /**
- * Draws the cloud-controller-manager's level: the cloud's machines, which stay hidden until the
- * level ends, above their Nodes with the pods that Kubernetes believes to be there.
+ * Draws the cloud-controller-manager's level: the provider's machines above their Nodes. A silent
+ * machine stays hidden until the level ends.
  */
 
+import type { Lang } from '../../../i18n/text';
 import type {
   CloudBoard,
   CloudPicture,
   ShownMachine,
 } from '../../../scenario/levels/roles/controller';
 import { getColumn } from '../../../viz/arrange';
-import { type Area, area, getCenter } from '../../../viz/geometry';
-import { createComponentMark, createFrameMark } from '../../../viz/kit/component';
+import { type Area, area, getCenter, insetArea } from '../../../viz/geometry';
+import { createBoxMark } from '../../../viz/kit/box';
+import { createComponentMark } from '../../../viz/kit/component';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createLinkMark } from '../../../viz/kit/link';
-import { createNodeMark } from '../../../viz/kit/node';
-import { createPodMark, type PodItem } from '../../../viz/kit/pod';
+import type { PodItem } from '../../../viz/kit/pod';
 import type { Mark } from '../../../viz/marks';
+import { splitStack } from '../../../viz/stack';
+import {
+  describeMachineState,
+  layoutMachine,
+} from '../../cloud-controller-manager/provider/layoutMachines';
+import { createNodeObjectMark } from '../../cloud-controller-manager/provider/nodeObject';
+import { nodeObjectTexts } from '../../cloud-controller-manager/provider/nodeObjectTexts';
+import { createProviderFrame } from '../../cloud-controller-manager/provider/providerFrame';
+import { providerTexts } from '../../cloud-controller-manager/provider/providerTexts';
+import { layoutPods } from '../../map/layoutPods';
 import { asMoveTarget, createMoveHandle } from '../moveHandles';
 import { createCenteredTag, createHarmTag, createSentMessage, type Scene } from '../scene';
 import { controllerLevelTexts } from './controllerTexts';
@@ -26,15 +37,17 @@ export type CloudScene = Scene<CloudBoard, CloudPicture>;
 const TONE = 'cloud-controller-manager';
 const PADDING = 6;
 const HEADER = 28;
-const CLOUD_SHARE = 0.36;
-const WIRE_LENGTH = 38;
-const POD_PITCH = { x: 76, y: 27 };
+const STACKED_HEADER = 38;
+const HEIGHTS = { provider: 106, wires: 36, manager: 24, node: 112 };
+/** From a column's right edge to its line. */
+const LINK_INSET = 18;
 /** The room at a Node's bottom for its handles. */
 const HANDLES_HEIGHT = 56;
 
 interface Column {
   readonly machine: ShownMachine;
   readonly machineArea: Area;
+  readonly wireArea: Area;
   readonly nodeArea: Area;
 }
 
@@ -51,47 +64,39 @@ export function listDoubledPods({ machines }: CloudPicture): string[] {
 }
 
 export function layoutCloudScene(scene: CloudScene): Mark[] {
-  const {
-    picture,
-    canvas: { width, height, isNarrow },
-  } = scene;
-  const texts = controllerLevelTexts[scene.lang];
-  const cloud = area(0, 0, width, Math.round(CLOUD_SHARE * height));
-  const cardTop = cloud.height + WIRE_LENGTH;
-  const card = area(0, cardTop, width, height - cardTop);
-  const gap = isNarrow ? PADDING : 2 * PADDING;
-  const getCell = (frame: Area, top: number, index: number) => {
-    const row = area(gap, frame.y + top, width - 2 * gap, frame.height - top - PADDING);
-    return getColumn(row, index, picture.machines.length, gap);
-  };
+  const { picture, canvas, lang } = scene;
+  const texts = controllerLevelTexts[lang];
+  const [provider, wires, manager, , nodes] = splitStack(area(0, 0, canvas.width, canvas.height), [
+    { min: HEIGHTS.provider, max: 140 },
+    { min: HEIGHTS.wires, max: 56 },
+    HEIGHTS.manager,
+    2 * PADDING,
+    { min: HEIGHTS.node, max: 150, grow: 3 },
+  ]);
+  const [, machines] = splitStack(provider, [HEADER, {}, PADDING]);
+  const getCell = (row: Area, index: number) =>
+    getColumn(insetArea(row, PADDING, 0), index, picture.machines.length, PADDING);
   const columns = picture.machines.map(
     (machine, i): Column => ({
       machine,
-      machineArea: getCell(cloud, HEADER, i),
-      nodeArea: getCell(card, HEADER + PADDING + 2, i),
+      machineArea: getCell(machines, i),
+      wireArea: getCell(wires, i),
+      nodeArea: getCell(nodes, i),
     }),
   );
-  const you = { id: 'you', name: texts.youWatchNodes, label: texts.youSeeNode };
+  const you = { id: 'you', name: texts.youWatchNodes, label: texts.youSeeNode, isCompact: true };
   return [
-    createFrameMark({ id: 'cloud', title: texts.cloud, kind: 'outside' }, cloud, 13),
-    createComponentMark({ ...you, tone: TONE, state: 'open' }, card),
+    createProviderFrame({ title: providerTexts[lang].provider[0] ?? '' }, provider),
+    ...columns.map(createLink),
+    createComponentMark({ ...you, tone: TONE, isActive: true }, manager),
     ...columns.flatMap((column) => [
-      ...layoutMachine(scene, column),
+      ...(scene.isVeiled && column.machine.node !== 'Ready'
+        ? layoutSilentMachine(scene, column)
+        : layoutKnownMachine(scene, column)),
       ...layoutNode(scene, column),
-      ...layoutWire(scene, column),
+      createMessage(scene, column),
     ]),
   ];
-}
-
-function layoutPods(pods: readonly PodItem[], bounds: Area, bottomInset: number): Mark[] {
-  const perRow = Math.max(1, Math.floor((bounds.width - PADDING) / POD_PITCH.x));
-  const lastTop = bounds.height - HEADER - bottomInset - POD_PITCH.y;
-  const pitch = Math.min(POD_PITCH.y, lastTop / Math.max(1, Math.ceil(pods.length / perRow) - 1));
-  return pods.map((pod, i) => {
-    const x = bounds.x + PADDING + (i % perRow) * POD_PITCH.x;
-    const y = bounds.y + HEADER + Math.floor(i / perRow) * pitch;
-    return createPodMark(pod, { x, y }, { fontSize: 13, width: POD_PITCH.x - PADDING });
-  });
 }
 
 /** Returns what the student knew at the latest decision about the Node `name`. */
@@ -99,77 +104,84 @@ function findKnown({ turn, moves }: CloudScene, name: string): CloudBoard | unde
   return [...moves, turn].findLast((decision) => decision?.known.name === name)?.known;
 }
 
-function layoutMachine(scene: CloudScene, { machine, machineArea }: Column): Mark[] {
-  const { turn } = scene;
+function layoutPlainMachine(
+  lang: Lang,
+  machine: Pick<ShownMachine, 'name' | 'state'>,
+  pods: readonly PodItem[],
+  box: Area,
+  lines = describeMachineState(machine.state, lang),
+): Mark[] {
+  const status = lines.map((line) => ({
+    wordings: [line],
+    isUnhealthy: machine.state !== 'running',
+  }));
+  const content = { machine, status, pods, apps: [], disks: undefined, box };
+  return layoutMachine({ lang, isDeletable: false }, content);
+}
+
+/** Shows only what the provider has answered about a machine that sends no heartbeats. */
+function layoutSilentMachine(
+  scene: CloudScene,
+  { machine: { name }, machineArea }: Column,
+): Mark[] {
+  const { turn, lang } = scene;
+  const texts = controllerLevelTexts[lang];
+  const known = findKnown(scene, name);
+  const reply = known ? classifyReply(known) : 'unasked';
+  if (reply === 'gone')
+    return layoutPlainMachine(lang, { name, state: 'deleted' }, [], machineArea);
+  const id = `kubelet/${name}`;
+  if (reply === 'exists')
+    return layoutPlainMachine(lang, { name, state: 'running' }, [], machineArea, [
+      texts.exists,
+      texts.unknownPods,
+    ]).map((mark) => ({ ...mark, target: { entity: id, label: texts.unseen } }));
+  const unknown = { id, label: texts.unseen, variant: 'empty' } as const;
+  if (turn?.known.name !== name || !turn.options.includes('ask'))
+    return [createBoxMark({ ...unknown, text: '?' }, machineArea, 20)];
+  const ask = { option: 'ask', icon: 'ask', text: texts.nodeMoves.ask } as const;
+  const { x, y } = getCenter(machineArea);
+  return [
+    asMoveTarget(createBoxMark(unknown, machineArea), 'ask'),
+    createMoveHandle(turn, ask, { x, y: y - 10 }),
+  ];
+}
+
+/** While the level goes on, a machine that sends heartbeats shows the pods that it reports. */
+function layoutKnownMachine(scene: CloudScene, { machine, machineArea }: Column): Mark[] {
+  const { picture, isVeiled, lang } = scene;
   const { name, state, running } = machine;
-  const texts = controllerLevelTexts[scene.lang];
-  const id = `machine/${name}`;
-  const center = getCenter(machineArea);
-  // A machine that sends heartbeats also reports what it runs.
-  if (scene.isVeiled && machine.node !== 'Ready') {
-    const known = findKnown(scene, name);
-    const reply = known ? classifyReply(known) : 'unasked';
-    const titles = {
-      unasked: '',
-      failed: '',
-      exists: texts.exists,
-      gone: texts.machineStates.deleted,
-    };
-    const outline = createNodeMark(
-      { id, name: titles[reply], label: texts.unseen, isOutline: reply !== 'exists' },
-      machineArea,
-    );
-    if (reply === 'gone') return [outline];
-    if (turn?.known.name !== name || !turn.options.includes('ask'))
-      return [
-        outline,
-        createLabelMark({ id: `unknown/${name}`, text: '?', style: 'middle quiet' }, center, 28),
-      ];
-    const ask = { option: 'ask', icon: 'ask', text: texts.nodeMoves.ask } as const;
-    return [
-      asMoveTarget(outline, 'ask'),
-      createMoveHandle(turn, ask, { x: center.x, y: center.y - 9 }),
-    ];
-  }
-  const shownState = scene.isVeiled ? 'running' : state;
-  const stateText = texts.machineStates[shownState];
   const reported = machine.pods.filter(({ phase }) => phase === 'Running').map((pod) => pod.name);
-  const doubled = scene.isVeiled ? [] : listDoubledPods(scene.picture);
-  const pods = (scene.isVeiled ? reported : running).map(
+  const doubled = isVeiled ? [] : listDoubledPods(picture);
+  const pods = (isVeiled ? reported : running).map(
     (pod): PodItem => ({
       ...describePodName(pod),
       id: `running/${name}/${pod}`,
-      label: doubled.includes(pod) ? texts.runsTwice(pod) : `${pod}: ${stateText}`,
+      label: doubled.includes(pod)
+        ? controllerLevelTexts[lang].runsTwice(pod)
+        : `Pod ${pod}: ${name}`,
       state: doubled.includes(pod) ? 'failing' : 'ready',
     }),
   );
-  const item = {
-    id,
-    name: stateText,
-    label: `${name}: ${stateText}`,
-    isOutline: shownState === 'deleted',
-  };
-  return [createNodeMark(item, machineArea), ...layoutPods(pods, machineArea, 0)];
+  return layoutPlainMachine(lang, { name, state: isVeiled ? 'running' : state }, pods, machineArea);
 }
 
+/** A Node holds the pods that the API server lists for it. */
 function layoutNode(scene: CloudScene, { machine, nodeArea }: Column): Mark[] {
   const { name, node } = machine;
-  const texts = controllerLevelTexts[scene.lang];
-  const status = node === 'missing' ? texts.nodeDeleted : node;
-  const item = {
-    id: `node/${name}`,
-    name,
-    label: `Node ${name}: ${status}`,
-    isNotReady: node === 'NotReady',
-    isOutline: node === 'missing',
-  };
+  const status = node === 'missing' ? nodeObjectTexts[scene.lang].deleted : node;
+  const item = { id: `node/${name}`, label: `Node ${name}: ${status}` };
+  const isStacked = scene.canvas.isNarrow;
+  const [, inside] = splitStack(insetArea(nodeArea, PADDING, 0), [
+    isStacked ? STACKED_HEADER : HEADER,
+    {},
+    node === 'Ready' ? PADDING : HANDLES_HEIGHT,
+  ]);
   return [
-    createNodeMark(item, nodeArea),
-    ...layoutPods(
-      machine.pods.map(toPodItem),
-      nodeArea,
-      node === 'Ready' ? 0 : HANDLES_HEIGHT - PADDING,
-    ),
+    node === 'missing'
+      ? createBoxMark({ ...item, variant: 'empty' }, nodeArea)
+      : createNodeObjectMark({ ...item, name, isReady: node === 'Ready', isStacked }, nodeArea),
+    ...layoutPods(machine.pods.map(toPodItem), inside, { prefersNames: true }),
     ...layoutNodeFooter(scene, machine, nodeArea),
   ];
 }
@@ -181,11 +193,8 @@ function layoutNodeFooter(scene: CloudScene, machine: ShownMachine, bounds: Area
   const texts = controllerLevelTexts[scene.lang];
   const center = { x: getCenter(bounds).x, y: bounds.y + bounds.height - HANDLES_HEIGHT / 2 };
   if (turn?.known.name === name) {
-    // A cross right under a pod would seem to delete that pod.
-    const podSpace = bounds.width > 3 * POD_PITCH.x ? POD_PITCH.x : 0;
-    const x = center.x + podSpace / 2;
-    const offset = Math.max(22, (bounds.width - podSpace) / 4.4);
-    const y = center.y - 11;
+    const offset = Math.max(22, bounds.width / 4.4);
+    const [x, y] = [center.x, center.y - 11];
     return [
       createMoveHandle(
         turn,
@@ -202,12 +211,9 @@ function layoutNodeFooter(scene: CloudScene, machine: ShownMachine, bounds: Area
   const id = `fate/${name}`;
   if (node === 'Ready') return [];
   if (node === 'missing') {
+    const text = nodeObjectTexts[scene.lang].deleted;
     const isWrong = !isVeiled && state !== 'deleted';
-    return [
-      isWrong
-        ? createHarmTag(id, texts.nodeDeleted, center)
-        : createCenteredTag({ id, text: texts.nodeDeleted }, center),
-    ];
+    return [isWrong ? createHarmTag(id, text, center) : createCenteredTag({ id, text }, center)];
   }
   const choice = scene.moves.findLast(({ known }) => known.name === name)?.choice;
   if (choice === 'delete') {
@@ -219,14 +225,27 @@ function layoutNodeFooter(scene: CloudScene, machine: ShownMachine, bounds: Area
   return [createCenteredTag({ id, text: texts.kept, icon: 'clock' }, center)];
 }
 
+/** The line from a machine to its Node, which is dotted while no heartbeats arrive. */
+function createLink({ machine: { name, node }, machineArea, nodeArea }: Column): Mark {
+  const x = nodeArea.x + nodeArea.width - LINK_INSET;
+  const route = [machineArea.y + machineArea.height, nodeArea.y].map((y) => ({ x, y }));
+  return createLinkMark({
+    id: `wire/${name}`,
+    route,
+    state: node === 'Ready' ? 'healthy' : 'unused',
+  });
+}
+
 /** The machine's heartbeats, the question to the cloud, or its reply. */
-function layoutWire(scene: CloudScene, { machine, machineArea, nodeArea }: Column): Mark[] {
+function createMessage(
+  scene: CloudScene,
+  { machine, machineArea, wireArea, nodeArea }: Column,
+): Mark {
   const { name, node, running } = machine;
   const texts = controllerLevelTexts[scene.lang];
-  const top = machineArea.y + machineArea.height;
-  const at = { x: getCenter(machineArea).x, y: top + PADDING + WIRE_LENGTH / 2 };
+  const at = getCenter(wireArea);
   const doubled = listDoubledPods(scene.picture).find((pod) => running.includes(pod));
-  if (!scene.isVeiled && doubled) return [createHarmTag(`twice/${name}`, texts.twice(doubled), at)];
+  if (!scene.isVeiled && doubled) return createHarmTag(`twice/${name}`, texts.twice(doubled), at);
 
   const lastMove = scene.moves.findLast(({ known }) => known.name === name);
   const known = findKnown(scene, name);
@@ -241,7 +260,7 @@ function layoutWire(scene: CloudScene, { machine, machineArea, nodeArea }: Colum
       kind,
       tone: TONE,
     } as const;
-    return [createSentMessage(message, getCenter(machineArea), at)];
+    return createSentMessage(message, getCenter(machineArea), at);
   }
   if (lastMove?.choice === 'ask') {
     const question = {
@@ -250,19 +269,12 @@ function layoutWire(scene: CloudScene, { machine, machineArea, nodeArea }: Colum
       kind: 'request',
       tone: TONE,
     } as const;
-    return [createSentMessage(question, getCenter(nodeArea), at)];
+    return createSentMessage(question, getCenter(nodeArea), at);
   }
-  const x = machineArea.x + 10;
-  const route = [
-    { x, y: top },
-    { x, y: top + PADDING + WIRE_LENGTH },
-  ];
-  const isHeard = node === 'Ready';
-  const note = isHeard
-    ? { text: texts.heartbeats, style: 'quiet' }
-    : { text: texts.silent, style: 'strong no' };
-  return [
-    createLinkMark({ id: `wire/${name}`, route, state: isHeard ? 'healthy' : 'unused' }),
-    createLabelMark({ ...note, id: `heard/${name}` }, { x: x + PADDING, y: at.y }),
-  ];
+  const note =
+    node === 'Ready'
+      ? { text: texts.heartbeats, style: 'right quiet' }
+      : { text: texts.silent, style: 'right strong no' };
+  const x = wireArea.x + wireArea.width - LINK_INSET - PADDING;
+  return createLabelMark({ ...note, id: `heard/${name}` }, { x, y: at.y });
 }

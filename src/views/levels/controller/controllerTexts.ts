@@ -6,8 +6,11 @@ const en = {
   differs: (yours: string, theirs: string) =>
     `You chose “${yours}”, and the controller “${theirs}”.`,
 
-  youCount: 'You: the controller',
+  you: (controller: string) => [`You: ${controller} controller`, 'You: controller'],
   youAreDown: 'You are down',
+  seeCache: ['you see only your cache', 'only your cache'],
+  seeCounts: ['you see only counts', 'only counts'],
+  seeNothing: 'you see nothing',
   serverJob: 'Every change goes through it.',
   allRun: (count: number) => (count === 1 ? '1 pod runs.' : `${count} pods run.`),
   later: 'Later…',
@@ -15,14 +18,15 @@ const en = {
   tooFew: 'There are too few pods.',
   quickRestart: 'By default, you would be down at least 15 seconds longer than here.',
   serverLabel: 'The API server stores your changes, and sends you news of all changes.',
-  nodeLabel: (node: string) => `${node} runs the pods that the scheduler gives it.`,
   wanted: (count: number) => `Wanted: ${count}`,
-  wantedBefore: (count: number) => `was ${count}`,
+  changedCounts: (wants: number, before: number, has: number) =>
+    `wants ${wants} (was ${before}), has ${has}`,
   youChange(count: number): string {
     if (count === 0) return 'You wait.';
     return `You ${count > 0 ? 'create' : 'delete'} ${Math.abs(count)}.`;
   },
   add: (count: number) => `Add ${count}`,
+  remove: (count: number) => `Delete ${count}`,
   deletePod: (pod: string) => `Delete ${pod}`,
   waiting: 'waiting',
   cacheLags: 'your cache is behind',
@@ -46,8 +50,6 @@ const en = {
   crashed: 'You crash, and miss every message.',
   eventLabel: 'Any number of events puts the ReplicaSet in your work queue only once.',
   youSeeCache: 'You see the cluster only through your cache.',
-  missing: 'missing',
-  wants: (count: number) => `The ReplicaSet asks for ${formatPods(count)}.`,
   change(count: number): string {
     if (count === 0) return 'Do nothing';
     return count > 0 ? `Create ${formatPods(count)}` : `Delete ${formatPods(-count)}`;
@@ -58,11 +60,8 @@ const en = {
     `Its cache did not show ${count} of its own writes yet, so it did not trust the count.`,
   podsOf: (count: number, wanted: number) => `${formatPods(count)} for ${wanted} replicas`,
 
-  youRollOut: 'You: Deployment controller',
-  sets: { old: 'Old ReplicaSet', new: 'New ReplicaSet' },
-  shortSets: { old: 'Old', new: 'New' },
-  removeOne: 'Remove 1',
-  notReplaced: 'not replaced',
+  shortRolloutMoves: { 'shrink-old': 'Remove 1 old', 'grow-new': 'Add 1 new', wait: 'Wait' },
+  notReplaced: (image: string) => `${image} not replaced`,
   readyOf: (ready: number, needed: number) => `${ready} ready, ${needed} needed`,
   totalOf: (total: number, limit: number) => `${formatPods(total)}, at most ${limit}`,
   rollingOut: (image: string) =>
@@ -89,14 +88,13 @@ const en = {
     `There were ${formatPods(total)}, and \`maxSurge\` allows ${maxPods}. Of these, ${ready} were ready, and \`maxUnavailable\` requires ${minReady}.`,
 
   youWatchNodes: 'You: cloud-controller-manager',
-  cloud: 'Machines in the cloud',
   heartbeats: 'heartbeats',
   silent: 'silent',
   delete: 'Delete',
   keep: 'Keep',
   kept: 'kept',
   exists: 'exists',
-  nodeDeleted: 'deleted',
+  unknownPods: 'pods unknown',
   question: 'Still there?',
   replies: { exists: 'It exists', gone: 'It is gone', failed: 'Error' },
   twice: (pod: string) => `${pod} twice`,
@@ -121,12 +119,6 @@ const en = {
   podsMove: (node: string) => `About a minute later, the pods of \`${node}\` start elsewhere.`,
   youSeeNode: 'You see the Node object, and what the provider tells you.',
   unseen: 'You cannot see the machine.',
-  machineStates: {
-    unborn: 'not created',
-    running: 'running',
-    shutdown: 'stopped',
-    deleted: 'gone',
-  },
   nodeReasons: {
     unasked: 'A Node’s status does not say whether its machine exists.',
     failed: 'The call had failed, and an error says nothing about the machine.',
@@ -142,8 +134,11 @@ const en = {
 const ko: typeof en = {
   differs: (yours, theirs) => `내 선택은 “${yours}”, 컨트롤러의 선택은 “${theirs}”였어요.`,
 
-  youCount: '나: 컨트롤러',
+  you: (controller) => [`나: ${controller} 컨트롤러`, '나: 컨트롤러'],
   youAreDown: '나: 멈춤',
+  seeCache: ['캐시만 보임'],
+  seeCounts: ['개수만 보임'],
+  seeNothing: '아무것도 안 보임',
   serverJob: '모든 변경이 여기를 거쳐요.',
   allRun: (count) => `파드 ${count}개가 실행돼요.`,
   later: '잠시 뒤…',
@@ -151,14 +146,14 @@ const ko: typeof en = {
   tooFew: '파드가 모자라요.',
   quickRestart: '기본 설정에서는 재시작이 15초 이상 더 걸려요.',
   serverLabel: 'API 서버는 내 변경을 저장하고, 모든 변경 소식을 보내 줘요.',
-  nodeLabel: (node) => `${node} 노드는 스케줄러가 배정한 파드를 실행해요.`,
   wanted: (count) => `의도: ${count}개`,
-  wantedBefore: (count) => `이전 ${count}개`,
+  changedCounts: (wants, before, has) => `의도 ${wants}(이전 ${before}), 현재 ${has}`,
   youChange(count) {
     if (count === 0) return '그대로 둬요.';
     return `파드 ${Math.abs(count)}개를 ${count > 0 ? '만들어요' : '지워요'}.`;
   },
   add: (count) => `${count}개 추가`,
+  remove: (count) => `${count}개 삭제`,
   deletePod: (pod) => `${pod} 지우기`,
   waiting: '대기 중',
   cacheLags: '내 캐시가 뒤처짐',
@@ -179,8 +174,6 @@ const ko: typeof en = {
   crashed: '내가 멈춰서 메시지를 모두 놓쳐요.',
   eventLabel: '이벤트가 여러 개 와도 레플리카셋은 워크 큐에 한 번만 들어가요.',
   youSeeCache: '클러스터는 캐시를 통해서만 볼 수 있어요.',
-  missing: '부족',
-  wants: (count) => `레플리카셋이 의도한 파드는 ${count}개예요.`,
   change(count) {
     if (count === 0) return '그대로 두기';
     return count > 0 ? `파드 ${count}개 만들기` : `파드 ${-count}개 지우기`;
@@ -191,11 +184,12 @@ const ko: typeof en = {
     `자신이 보낸 쓰기 ${count}건이 아직 캐시에 없어서 캐시의 개수를 믿지 않았어요.`,
   podsOf: (count, wanted) => `레플리카 ${wanted}개에 파드 ${count}개`,
 
-  youRollOut: '나: 디플로이먼트 컨트롤러',
-  sets: { old: '이전 레플리카셋', new: '새 레플리카셋' },
-  shortSets: { old: '이전 버전', new: '새 버전' },
-  removeOne: '1개 줄이기',
-  notReplaced: '교체 안 됨',
+  shortRolloutMoves: {
+    'shrink-old': '이전 파드 줄이기',
+    'grow-new': '새 파드 늘리기',
+    wait: '기다리기',
+  },
+  notReplaced: (image) => `${image} 교체 안 됨`,
   readyOf: (ready, needed) => `준비 ${ready}개, 필요 ${needed}개`,
   totalOf: (total, limit) => `파드 ${total}개, 최대 ${limit}개`,
   rollingOut: (image) =>
@@ -226,14 +220,13 @@ const ko: typeof en = {
     `파드는 ${total}개였고 \`maxSurge\` 설정은 ${maxPods}개까지 허용해요. 준비된 파드는 ${ready}개였고 \`maxUnavailable\` 설정은 ${minReady}개 이상을 요구해요.`,
 
   youWatchNodes: '나: cloud-controller-manager',
-  cloud: '클라우드의 머신',
   heartbeats: '하트비트',
   silent: '응답 없음',
   delete: '삭제',
   keep: '유지',
   kept: '유지함',
   exists: '있음',
-  nodeDeleted: '삭제됨',
+  unknownPods: '파드는 모름',
   question: '아직 있나요?',
   replies: { exists: '있어요', gone: '없어요', failed: '오류' },
   twice: (pod) => `${pod} 중복`,
@@ -259,7 +252,6 @@ const ko: typeof en = {
   podsMove: (node) => `약 1분 뒤 \`${node}\` 노드의 파드가 다른 곳에서 시작돼요.`,
   youSeeNode: '노드 오브젝트와 클라우드 공급자의 응답만 볼 수 있어요.',
   unseen: '머신은 직접 볼 수 없어요.',
-  machineStates: { unborn: '생성 전', running: '실행 중', shutdown: '중지됨', deleted: '사라짐' },
   nodeReasons: {
     unasked: '노드의 상태만으로는 머신이 있는지 알 수 없어요.',
     failed: '호출이 실패했고, 오류는 머신에 대해 아무것도 알려 주지 않아요.',

@@ -87,7 +87,7 @@ export const controllerView: RoleView<ControllerBoard, ControllerReason, Control
 
 function sketchPicture(known: ControllerBoard): ControllerPicture {
   if (known.type === 'cloud') return { type: 'cloud', machines: [], moveCount: 0 };
-  if (known.type === 'count') return { ...known, cache: known, nodes: [], users: null };
+  if (known.type === 'count') return { ...known, cache: known, users: null };
   return { ...known, sets: known.sets.map((set) => ({ ...set, pods: [] })), users: null };
 }
 

@@ -12,7 +12,12 @@ export function describePodName(name: string): Pick<PodItem, 'workload' | 'suffi
   return { workload, suffix: suffix.slice(-SUFFIX_LENGTH), tone: getWorkloadTone(workload) };
 }
 
+/** A level shows only the namespace `default`. */
+export function getPodId({ name }: ShownPod): string {
+  return `pod/default/${name}`;
+}
+
 export function toPodItem(pod: ShownPod): PodItem {
   const label = `Pod ${pod.name}: ${pod.printedStatus}`;
-  return { ...describePodName(pod.name), id: `pod/${pod.name}`, label, state: getPodState(pod) };
+  return { ...describePodName(pod.name), id: getPodId(pod), label, state: getPodState(pod) };
 }

@@ -1,43 +1,43 @@
-/**
- * Draws the Deployment controller's level: a row for each ReplicaSet with its pods, and a lane from
- * each ready pod to the users.
- */
+/** Draws the Deployment controller's level: the Deployment, its ReplicaSets, and their pods. */
 
 import type { RolloutBoard, RolloutPicture } from '../../../scenario/levels/roles/controller';
 import type { RolloutReason } from '../../../sim/control-plane/controller-manager/controllers/deployment/takenOver';
-import { getRow } from '../../../viz/arrange';
-import { type Area, area, getCenter, type Point } from '../../../viz/geometry';
-import { createComponentMark } from '../../../viz/kit/component';
+import type { RolloutMove } from '../../../sim/control-plane/controller-manager/moves';
+import { type Area, getCenter } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';
-import { createPodMark } from '../../../viz/kit/pod';
-import { createStoredObjectMark } from '../../../viz/kit/storedObject';
-import type { Mark, Tone } from '../../../viz/marks';
-import { asMoveTarget, createMoveHandle, hideNumberKey } from '../moveHandles';
+import type { Mark } from '../../../viz/marks';
+import { placeStack } from '../../../viz/stack';
+import type { PodStyle } from '../../controller-manager/objects/layoutOwnedPods';
+import {
+  findPodBoxes,
+  layoutOwnerLines,
+  layoutOwners,
+  layoutSheet,
+  type Owner,
+  type Placed,
+} from '../../controller-manager/objects/layoutOwners';
+import type { Sheet } from '../../controller-manager/objects/objectRows';
+import { objectsTexts } from '../../controller-manager/objects/objectsTexts';
+import { getVersionTone } from '../../map/versionTone';
 import { createCenteredTag, createHarmTag, createSentMessage, type Scene } from '../scene';
-import { layoutServedUsers, USERS_SIZE } from '../users';
 import { controllerLevelTexts } from './controllerTexts';
-import { toPodItem } from './podItems';
+import {
+  arrangeBoard,
+  describeReplicaSet,
+  layoutMoves,
+  layoutUsers,
+  layoutYou,
+  type Places,
+} from './objectsBoard';
+import { getPodId, toPodItem } from './podItems';
 
 export type RolloutScene = Scene<RolloutBoard, RolloutPicture>;
-type ShownSet = RolloutPicture['sets'][number];
 
 const TONE = 'controller-manager';
-const PADDING = 8;
-const ROWS_TOP = 38;
-const FOOTER_HEIGHT = 50;
-const WIDTHS = {
-  narrow: { users: 92, pod: 108, podMargin: PADDING },
-  // The margin keeps the pods off the sheet's folded corner.
-  wide: { users: 170, pod: 150, podMargin: 20 },
-};
-/** A handle stands beside the sheet's `replicas`, which is all that this controller changes. */
-const STEPPER = { x: 156, y: 67, margin: 22 };
-const POD_PITCH = { large: 49, medium: 28 };
-/** Later releases have their own colors, by image tag. The first has its workload's color. */
-const RELEASE_TONES: ReadonlyMap<string, Tone> = new Map([
-  ['2', 'w2'],
-  ['3', 'w5'],
-]);
+const DEPLOYMENT_ID = 'deployment/default/shown';
+const MOVE_ICONS = { 'grow-new': 'plus', 'shrink-old': 'minus', wait: 'clock' } as const;
+/** This controller deletes no pods, so they need no room for a cross. */
+const POD_STYLES: readonly PodStyle[] = [{ size: 'large' }, { size: 'medium' }, { size: 'small' }];
 
 export function countRolloutPods({ sets }: RolloutPicture): { ready: number; total: number } {
   const pods = sets.flatMap((set) => set.pods);
@@ -45,126 +45,65 @@ export function countRolloutPods({ sets }: RolloutPicture): { ready: number; tot
 }
 
 export function layoutRolloutScene(scene: RolloutScene): Mark[] {
-  const { picture, canvas, lang } = scene;
+  const { picture, turn, canvas, lang } = scene;
   const texts = controllerLevelTexts[lang];
-  const widths = canvas.isNarrow ? WIDTHS.narrow : WIDTHS.wide;
-  const card = area(0, 0, canvas.width - (picture.users ? widths.users : 0), canvas.height);
-  const rows = area(
-    PADDING,
-    ROWS_TOP,
-    card.width - 2 * PADDING,
-    card.height - ROWS_TOP - FOOTER_HEIGHT,
-  );
-  const laneEnds: Point[] = [];
-  const sets = picture.sets.flatMap((set, i) => {
-    const row = getRow(rows, i, Math.max(2, picture.sets.length), PADDING);
-    const podArea = {
-      ...row,
-      x: row.x + row.width - widths.pod - widths.podMargin,
-      width: widths.pod,
-    };
-    const head = { ...row, width: podArea.x - row.x };
-    const pods = layoutPods(scene, set, podArea).map((pod) => ({
-      ...pod,
-      origin: getCenter(head),
-    }));
-    const ready = pods.filter((_, index) => set.pods[index]?.isReady);
-    laneEnds.push(...ready.map((pod) => ({ x: pod.x + pod.width, y: getCenter(pod).y })));
-    return [...layoutSet(scene, set, row, head), ...pods];
+  const places = arrangeBoard('deployment', canvas);
+  const deployment = { sheet: describeDeployment(scene), box: places.top };
+  const above = { placed: [deployment], marks: layoutSheet(deployment, lang) };
+  const fullStyles = POD_STYLES.slice(canvas.isNarrow ? 1 : 0);
+  const row = layoutOwners(listReplicaSets(scene), places.replicaSets, places.pods, {
+    lang,
+    bottom: null,
+    fullStyles,
   });
-  const you = { id: 'you', name: texts.youRollOut, label: texts.youSeeCounts };
-  const service = { x: canvas.width - USERS_SIZE.width / 2, y: getCenter(rows).y };
+  const ready = picture.sets.flatMap(({ pods }) => pods.filter(({ isReady }) => isReady));
+  const objects = [...above.marks, ...row.marks, ...row.pods.flatMap(({ marks }) => marks)];
+  const you = { label: texts.youSeeCounts, sees: texts.seeCounts };
+  const moves = ((turn?.options ?? []) as readonly RolloutMove[]).map((option) => ({
+    option,
+    icon: MOVE_ICONS[option],
+    text: (canvas.isNarrow ? texts.shortRolloutMoves : texts.rolloutMoves)[option],
+  }));
   return [
-    createComponentMark({ ...you, tone: TONE, state: 'open' }, card),
-    ...sets,
-    ...(picture.users ? layoutServedUsers(picture.users, service, laneEnds, lang) : []),
-    ...layoutLimits(scene, card),
-    ...layoutClock(scene, card),
+    ...layoutYou({ ...you, controller: 'deployment' }, places, canvas, lang),
+    ...layoutOwnerLines(above, row),
+    ...layoutUsers(picture.users, findPodBoxes(row.pods, ready.map(getPodId)), places, lang),
+    ...objects.filter(({ handle }) => !handle),
+    ...layoutNotes(scene, places.notes),
+    ...(turn
+      ? layoutMoves(turn, moves, places, canvas)
+      : layoutLastMove(scene, row.placed, places)),
   ];
 }
 
-/** The ReplicaSet's sheet fills `row` and holds its pods. `bounds` is the part left of them. */
-function layoutSet(scene: RolloutScene, set: ShownSet, row: Area, bounds: Area): Mark[] {
-  const {
-    picture: { sets },
-    turn,
-    canvas,
-  } = scene;
-  const texts = controllerLevelTexts[scene.lang];
-  const isNew = set === sets.at(-1);
-  const kinds = canvas.isNarrow ? texts.shortSets : texts.sets;
-  const hasRoom = !canvas.isNarrow && sets.length <= 2;
-  const sheet = createStoredObjectMark(
-    {
-      id: `set/${set.name}`,
-      label: `${set.name}. ${texts.wants(set.size)}`,
-      kind: isNew ? kinds.new : kinds.old,
-      name: set.image,
-      lines: [`replicas: ${set.size}`],
-      ...(isNew && { tone: TONE }),
-    },
-    row,
-    hasRoom ? 16 : 12,
-  );
-  // The controller shrinks the oldest ReplicaSet that has pods.
-  if (!isNew && set !== sets.find(({ size }) => size > 0)) return [sheet];
-  const option = isNew ? 'grow-new' : 'shrink-old';
-  const { x, y } = getCenter(bounds);
-  const at = canvas.isNarrow
-    ? { x, y: y + 23 }
-    : {
-        x: bounds.x + STEPPER.x,
-        y: Math.min(bounds.y + STEPPER.y, bounds.y + bounds.height - STEPPER.margin),
-      };
-  const noteAt = canvas.isNarrow ? at : { x: bounds.x + bounds.width - 52, y };
-  if (turn !== null) {
-    const text = isNew ? texts.add(1) : texts.removeOne;
-    const side = canvas.isNarrow ? 'below' : 'right';
-    return [
-      asMoveTarget(sheet, option),
-      hideNumberKey(
-        createMoveHandle(turn, { option, icon: isNew ? 'plus' : 'minus', text, side }, at),
-      ),
-    ];
-  }
-  if (scene.isMoveLeaving && scene.moves.at(-1)?.choice === option) {
-    const request = { id: 'request', text: `replicas: ${set.size + (isNew ? 1 : -1)}` };
-    return [
-      sheet,
-      createSentMessage({ ...request, kind: 'request', tone: TONE }, { x: noteAt.x, y: 0 }, noteAt),
-    ];
-  }
-  const isOvertaken = !scene.isVeiled && !isNew && sets.length > 2;
-  const tagAt = canvas.isNarrow ? { x, y: bounds.y + bounds.height - 2 } : noteAt;
-  return isOvertaken ? [sheet, createHarmTag('late', texts.notReplaced, tagAt)] : [sheet];
+function describeDeployment({ picture: { name, wanted, sets }, lang }: RolloutScene): Sheet {
+  return {
+    id: DEPLOYMENT_ID,
+    titles: [`Deployment ${name}`, name],
+    summaries: objectsTexts[lang].wish(wanted, sets.at(-1)?.image ?? ''),
+    owner: '',
+    isUnhealthy: false,
+    missing: 0,
+  };
 }
 
-/** The controller knows how many pods are ready, but not their names. */
-function layoutPods({ lang }: RolloutScene, set: ShownSet, bounds: Area): Mark[] {
+/** The controller knows how many pods are ready but not their names, so a pod shows its image. */
+function listReplicaSets({ picture, lang }: RolloutScene): Owner[] {
   const texts = controllerLevelTexts[lang];
-  const size = set.pods.length * POD_PITCH.large <= bounds.height ? 'large' : 'medium';
-  const pitch = Math.min(POD_PITCH[size], bounds.height / set.pods.length);
-  const tone = RELEASE_TONES.get(set.image.split(':')[1] ?? '');
-  return set.pods.map((pod, i) => {
-    const status = pod.isReady ? texts.ready : texts.notReady;
-    const label = `${set.image}: ${status}. ${texts.onlyReadyServe}`;
-    const item = {
-      ...toPodItem(pod),
-      ...(tone && { tone }),
-      workload: set.image,
-      suffix: '',
-      status,
-      label,
-    };
-    return createPodMark(
-      item,
-      { x: bounds.x, y: getCenter(bounds).y + 2 + (i - set.pods.length / 2) * pitch },
-      { size, width: bounds.width },
-    );
+  return picture.sets.map((set) => {
+    const tone = getVersionTone(picture.name, Math.max(0, set.revision - 1));
+    const sheet = describeReplicaSet(set, set.size, set.pods.length, lang);
+    const pods = set.pods.map((pod) => {
+      const status = pod.isReady ? texts.ready : texts.notReady;
+      const label = `${set.image}: ${status}. ${texts.onlyReadyServe}`;
+      return { ...toPodItem(pod), tone, workload: set.image, suffix: '', status, label };
+    });
+    return { sheet: { ...sheet, owner: DEPLOYMENT_ID, podTone: tone }, pods };
   });
 }
 
-function layoutLimits({ picture, turn, moves, lang, canvas }: RolloutScene, card: Area): Mark[] {
+/** The counts against their limits, and whether a release was overtaken by the next. */
+function layoutNotes({ picture, turn, moves, lang, isVeiled }: RolloutScene, bounds: Area): Mark[] {
   const texts = controllerLevelTexts[lang];
   const { ready, total } = countRolloutPods(picture);
   // The limits are the Deployment's own, and do not give the next step away.
@@ -178,32 +117,41 @@ function layoutLimits({ picture, turn, moves, lang, canvas }: RolloutScene, card
       text: texts.totalOf(total, limits.maxPods),
       isBroken: total > limits.maxPods,
     });
-  return lines.map(({ id, text, isBroken }, i) => {
+  const marks = lines.map(({ id, text, isBroken }) => {
     const look = isBroken
       ? ({ id: `harm/${id}`, icon: 'warning', tone: 'fail', style: 'strong no' } as const)
       : ({ id, icon: 'check', style: 'strong' } as const);
-    const at = { x: 12, y: card.height - FOOTER_HEIGHT + 15 + 20 * i };
-    return createLabelMark({ ...look, text }, at, canvas.isNarrow ? 12 : 14);
+    return createLabelMark({ ...look, text }, bounds, 14);
   });
+  if (!isVeiled && picture.sets.length > 2)
+    marks.push(createHarmTag('late', texts.notReplaced(picture.sets[0]?.image ?? ''), bounds));
+  return placeStack(bounds, marks, { align: 'start' });
 }
 
-function layoutClock({ turn, moves, isVeiled, lang }: RolloutScene, card: Area): Mark[] {
-  const texts = controllerLevelTexts[lang];
-  const y = card.height - FOOTER_HEIGHT / 2;
-  if (turn !== null) {
-    const handle = {
-      option: 'wait',
-      icon: 'clock',
-      text: texts.rolloutMoves.wait,
-      side: 'left',
-    } as const;
-    return [createMoveHandle(turn, handle, { x: card.width - 28, y })];
+/** The request on its way to a ReplicaSet, or a sign that the student waits. */
+function layoutLastMove(scene: RolloutScene, sheets: readonly Placed[], places: Places): Mark[] {
+  const {
+    picture: { sets },
+    moves,
+    isMoveLeaving,
+    isVeiled,
+    lang,
+  } = scene;
+  const choice = moves.at(-1)?.choice;
+  if (choice === 'wait') {
+    const tag = { id: 'waiting', text: controllerLevelTexts[lang].waiting, icon: 'clock' } as const;
+    return isVeiled ? [createCenteredTag(tag, getCenter(places.moves))] : [];
   }
-  if (!isVeiled || moves.at(-1)?.choice !== 'wait') return [];
+  // The controller shrinks the oldest ReplicaSet that has pods.
+  const index = choice === 'grow-new' ? sets.length - 1 : sets.findIndex(({ size }) => size > 0);
+  const [set, box] = [sets[index], sheets[index]?.box];
+  if (!isMoveLeaving || !set || !box) return [];
+  const request = {
+    id: 'request',
+    text: `replicas: ${set.size + (choice === 'grow-new' ? 1 : -1)}`,
+  };
+  const at = { x: getCenter(box).x, y: box.y - 8 };
   return [
-    createCenteredTag(
-      { id: 'waiting', text: texts.waiting, icon: 'clock' },
-      { x: card.width - 46, y },
-    ),
+    createSentMessage({ ...request, kind: 'request', tone: TONE }, getCenter(places.card), at),
   ];
 }

@@ -70,13 +70,16 @@ describe('keeping the count', () => {
     ['delete-1', ['1 pod: 2 too few', 'Users: some fail'], 'Create 1 pod'],
     ['create-1 create-3 delete-1', ['3 pods: 1 too few'], 'Do nothing'],
     ['create-1 create-3 nothing create-2 nothing', ['4 pods: 1 too many'], 'Delete 1 pod'],
-    ['create-1 create-3 create-1', ['Wanted: 4', '5 pods: 1 too many'], 'Do nothing'],
+    [
+      'create-1 create-3 create-1',
+      ['ReplicaSet v1 wants 4, has 5', '5 pods: 1 too many'],
+      'Do nothing',
+    ],
   ]);
 
-  test('each wanted pod has a socket, and a changed number shows the one before', async () => {
+  test('a changed number shows the one before', async () => {
     const { board } = await show(await openLevel(ID), 'create-1');
-    expect(board.filter(({ key }) => key.startsWith('socket/'))).toHaveLength(5);
-    expect(readText(board, 'before')).toBe('was 3');
+    expect(readAll(board)).toContain('ReplicaSet v1 wants 5 (was 3), has 2');
   });
 
   test("a pod's cross deletes that very pod", async () => {
@@ -86,7 +89,7 @@ describe('keeping the count', () => {
     const keys = listPods(board).map(({ key }) => key);
     expect(keys).toHaveLength(4);
     for (const key of keys) {
-      const cross = getMark(board, key.replace('pod/', 'delete/'));
+      const cross = getMark(board, key.replace('pod/default/', 'delete/'));
       const { play, last } = await show(level, `${moves} ${cross.data?.refined}`);
       expect(play.status).toBe('solved');
       expect(keys.filter((pod) => !hasMark(last, pod))).toEqual([key]);
@@ -100,7 +103,7 @@ describe('keeping the count', () => {
       'create-1 create-3 nothing',
     );
     expect(sentences.join()).toContain('By default, you would be down at least 15 seconds longer');
-    const down = shots.filter((marks) => readText(marks, 'you') === 'You are down');
+    const down = shots.filter((marks) => readText(marks, 'you').startsWith('You are down'));
     expect(down).not.toEqual([]);
     expect(down.flatMap(readAll).join()).not.toContain('shop');
     expect(readAll(board)).toContain('no message');
@@ -129,7 +132,7 @@ describe('a rollout', () => {
   testLosses(ID, [
     ['shrink-old', ['1 ready, 2 needed', '2 pods, at most 3', 'Users: some fail'], 'requires 2'],
     ['grow-new', ['4 pods, at most 3', 'Users: all served'], 'allows 3'],
-    ['wait wait', ['not replaced'], '3 were ready'],
+    ['wait wait', ['shop:1 not replaced'], '3 were ready'],
   ]);
 
   test('the broken release gets no lane, and the users are served', async () => {
@@ -137,8 +140,8 @@ describe('a rollout', () => {
       await openLevel(ID),
       'wait shrink-old grow-new wait shrink-old wait',
     );
-    // One lane joins the users to the Service.
-    expect(last.filter(({ key }) => key.startsWith('lane/'))).toHaveLength(3);
+    const lanes = last.find(({ key }) => key.startsWith('lanes '));
+    expect(lanes?.parts?.[0]?.path.match(/M/g)).toHaveLength(2);
     expect(readText(last, 'users')).toBe('Users: all served');
     expect(sentences.at(-1)).toContain('`shop:3` is not ready');
   });
@@ -147,15 +150,15 @@ describe('a rollout', () => {
 describe('the cloud', () => {
   const ID = 'be-controller-cloud';
   testLosses(ID, [
-    ['ask delete', ['db-2 twice', 'deleted'], 'the machine exists'],
+    ['ask delete', ['db-2 twice', 'Node deleted'], 'the machine exists'],
     ['ask keep ask delete', ['db-0 twice'], 'The call had failed'],
-    ['ask keep ask keep ask keep', ['gone', 'runs nothing'], 'does not exist'],
+    ['ask keep ask keep ask keep', ['node-c deleted', 'runs nothing'], 'does not exist'],
   ]);
 
   test('a deleted machine stays hidden until the cloud is asked', async () => {
     const level = await openLevel(ID);
     const { shots, board } = await show(level, 'ask keep ask keep');
-    expect([...shots, board].flatMap(readAll).join()).not.toContain('gone');
+    expect([...shots, board].flatMap(readAll).join()).not.toMatch(/gone|deleted/);
     const asked = await show(level, 'ask keep ask keep ask');
     expect(readText(asked.shots[0] ?? [], 'question/node-c')).toBe('Still there?');
     expect(readText(asked.board, 'reply/node-c')).toBe('It is gone');
@@ -245,8 +248,8 @@ test('a silent machine shows only what the cloud has said about it', async () =>
   const titles: string[] = [];
   for (const moves of ['', 'ask', 'ask keep ask', 'ask keep ask keep ask']) {
     const { board } = await show(level, moves);
-    const machines = board.filter(({ key }) => key.startsWith('machine/'));
-    titles.push(...readAll(machines).filter((title) => title !== 'running'));
+    const machines = board.filter(({ key }) => key.startsWith('kubelet/'));
+    titles.push(...readAll(machines).filter((title) => !/^node-.$/.test(title)));
   }
-  expect(titles).toEqual(['', 'exists', '', 'gone']);
+  expect(titles).toEqual(['', 'node-b exists pods unknown', '?', 'node-c deleted']);
 });
