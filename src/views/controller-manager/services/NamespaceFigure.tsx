@@ -96,7 +96,12 @@ function layoutNamespace(input: SheetInput): Mark[] {
       : [createTagMark(phase, { x: frame.width - 10 - measureTag(phase).width, y: 8 })]),
     ...(showsApis ? assignLayer('apis', layoutApis(ctx, frame, apis)) : []),
     ...(service
-      ? layoutService(service, serviceArea, { ...ctx, showsController: ctx.show.has('controller') })
+      ? layoutService(service, serviceArea, {
+          ...input,
+          objects: input.instant.objects,
+          showsController: show.has('controller'),
+          isInNamespace: true,
+        })
       : []
     ).map((mark) => (mark.layer === 'balancer' ? { ...mark, layer: 'endpoints' } : mark)),
     ...(service || view.cause === 'active'
@@ -149,7 +154,9 @@ function layoutContents(
           text: `${held.type} ${held.name}`,
           label: labels.finalizerHint,
         },
-        { ...corner, x: inside.x + inside.width - corner.width },
+        isNarrow
+          ? { ...corner, x: inside.x + inside.width - corner.width }
+          : { ...corner, y: corner.y - 28 },
       ),
     );
   return marks;

@@ -1,6 +1,7 @@
 /** The `services` figure: the first Service that the user made, from selector to endpoints. */
 
 import type { FigureProps } from '../../../hooks/viewProps';
+import { centerVertically } from '../../../viz/arrange';
 import { getFluidSize, LOW_NARROW_HEIGHT } from '../../../viz/fluidCanvas';
 import type { Mark } from '../../../viz/marks';
 import { SheetFigure, type SheetInput } from '../../../viz/SheetFigure';
@@ -21,12 +22,15 @@ function layoutServices(input: SheetInput): Mark[] {
   const view = input.instant.objects.get('services');
   const [labels, bounds] = [texts[input.lang], { x: 0, y: 0, ...getFluidSize(input) }];
   if (view?.kind !== 'services') return [];
-  return view.service === null
-    ? layoutServicePlaceholders({ ...bounds, y: bounds.height / 2 - 28 }, labels)
-    : layoutService(view.service, bounds, {
-        labels,
-        isNarrow: input.isNarrow,
-        showsController: input.show.has('controller'),
-        showsPorts: input.show.has('ports'),
-      });
+  const marks =
+    view.service === null
+      ? layoutServicePlaceholders(bounds, labels)
+      : layoutService(view.service, bounds, {
+          objects: input.instant.objects,
+          lang: input.lang,
+          isNarrow: input.isNarrow,
+          showsController: input.show.has('controller'),
+          showsPorts: input.show.has('ports'),
+        });
+  return centerVertically(marks, bounds.height);
 }

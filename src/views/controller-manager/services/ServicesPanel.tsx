@@ -23,13 +23,15 @@ const HEADER_AND_FOOTER_HEIGHT = 128;
 /** In the kit's units. A laptop's frame is just wider. */
 const MIN_WIDE_WIDTH = 590;
 const MIN_WIDTH = 280;
+const MIN_HEIGHT = 190;
 
 /** Shows the most recently selected Service, and buttons that create one. */
 export default function ServicesPanel({ instant, size, variant }: PanelProps) {
   const isCompared = useIsCompared();
   const { store, session } = useOrrery();
   const allowsAction = useAllowsAction();
-  const labels = texts[useOrreryState(({ view }) => view.lang)];
+  const lang = useOrreryState(({ view }) => view.lang);
+  const labels = texts[lang];
   const selectedId = useOrreryState(({ selection }) =>
     selection?.kind === 'entity' ? selection.id : '',
   );
@@ -46,16 +48,16 @@ export default function ServicesPanel({ instant, size, variant }: PanelProps) {
   const target = exposable.find((workload) => workload.id === targetId) ?? exposable[0];
   const width = (size.width - (variant === 'article' ? 4 : 16)) / scale;
   const isNarrow = width < MIN_WIDE_WIDTH;
-  const { min, max } = FLUID_SIZES[isNarrow ? 'narrow' : 'wide'];
+  const { max } = FLUID_SIZES[isNarrow ? 'narrow' : 'wide'];
   const room =
     variant === 'article' ? max.height : (size.height - HEADER_AND_FOOTER_HEIGHT) / scale;
   const paper = {
     width: clamp(width, MIN_WIDTH, max.width),
-    height: clamp(room, min.height, max.height),
+    height: clamp(room, MIN_HEIGHT, max.height),
   };
   const bounds = area(2, 2, paper.width - 2, paper.height);
   const marks = service
-    ? layoutService(service, bounds, { labels, isNarrow })
+    ? layoutService(service, bounds, { objects: instant.objects, lang, isNarrow })
     : layoutServicePlaceholders(bounds, labels);
   const height = Math.max(0, ...marks.map((mark) => mark.y + mark.height)) + 4;
   function handleSelect(entity: string | null): void {

@@ -9,7 +9,6 @@ import { parseScenario } from '../../../../src/scenario/read/yaml';
 import { listStoredObjects } from '../../../../src/sim/cluster/inspection/apiserver/objectViews';
 import { getNewestStore, listMembers } from '../../../../src/sim/control-plane/etcd/members';
 import { layoutService } from '../../../../src/views/controller-manager/services/serviceLayout';
-import { texts } from '../../../../src/views/controller-manager/services/serviceTexts';
 import { area } from '../../../../src/viz/geometry';
 import { getComponentModules } from '../../../support/components';
 
@@ -116,16 +115,17 @@ test.each([354, 700])(
     const few = getServiceView('default/shop-2', 41);
     const many = { ...few, total: 300, ready: 299, rows: Array(8).fill(few.rows).flat() };
     const marks = layoutService(many, area(0, 0, width, 440), {
-      labels: texts.en,
+      objects: new Map(),
+      lang: 'en',
       isNarrow: width < 600,
     });
     expect(
       marks.filter((mark) => mark.x + mark.width > width || mark.y + mark.height > 440),
     ).toEqual([]);
-    expect(marks.flatMap(({ texts = [] }) => texts.map(({ text }) => text))).toContain(
+    expect(marks.flatMap(({ texts = [] }) => texts.map(({ text }) => text)).join()).toContain(
       '299 of 300 ready',
     );
-    expect(marks.find(({ key }) => key === 'balancer')?.texts?.[2]?.text).toMatch(
+    expect(marks.find(({ key }) => key === 'balancer state')?.texts?.[1]?.text).toMatch(
       /^quota exceeded/,
     );
   },

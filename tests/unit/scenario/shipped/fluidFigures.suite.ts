@@ -146,7 +146,7 @@ test('the services figure follows a pod that becomes ready, and can hide the End
   };
   expect(getText(0, ['service'])).not.toContain('EndpointSlice');
   expect(getText(0, ['service', 'endpoints'])).toMatch(
-    /EndpointSlice 1 of 2 ready [\d.]+ ready [\d.]+ not ready$/,
+    /EndpointSlice · 1 of 2 ready [\d.]+ ready [\d.]+ not ready$/,
   );
-  expect(getText(1, ['service', 'endpoints'])).toContain('EndpointSlice 2 of 2 ready');
+  expect(getText(1, ['service', 'endpoints'])).toContain('EndpointSlice · 2 of 2 ready');
 });
