@@ -3,6 +3,7 @@
 import type { DroppedBody } from '../../../base/kernel/effects';
 import { SECOND } from '../../../base/kernel/time';
 import type { EventId, Micros } from '../../../base/kernel/types';
+import { isCut } from '../../../base/network/state';
 import { CLOUD_CONTROLLERS } from '../../../control-plane/cloud-controller-manager/component';
 import {
   type CloudCall,
@@ -24,7 +25,7 @@ import {
   type CloudResourceType,
   type ProviderSettings,
 } from '../../../kube/config/cloudSpec';
-import type { QueryContext, QueryHandlers } from '../../../kube/contract/contract';
+import type { ClusterWorld, QueryContext, QueryHandlers } from '../../../kube/contract/contract';
 import { createRunIndex } from '../../../kube/contract/eventIndex';
 import type { ControllersState } from '../../../kube/controller-runtime/types';
 import type { KubeletState } from '../../../nodes/host/kubeletTypes';
@@ -57,8 +58,11 @@ export interface CloudView {
 
 /** How a machine's kubelet stands to its Node. */
 interface Registration {
-  /** `reusedNode`: the Node was already there when the kubelet started. */
-  readonly kubelet: 'stopped' | 'running' | 'reusedNode';
+  /**
+   * `cutOff`: the kubelet runs, but reaches no API server. `reusedNode`: the Node was already there
+   * when the kubelet started.
+   */
+  readonly kubelet: 'stopped' | 'cutOff' | 'running' | 'reusedNode';
   readonly hasProviderId: boolean;
 }
 
@@ -177,11 +181,7 @@ export function buildCloudView(moment: QueryContext): CloudView {
     registrations: Object.fromEntries(
       provider.machines.map(({ name }) => [
         name,
-        toRegistration(
-          run,
-          nodes.get(name),
-          getEntityState(`kubelet/${name}`) as KubeletState | undefined,
-        ),
+        toRegistration(run, moment.world, name, nodes.get(name)),
       ]),
     ),
     zoneRequests: listObjectsOfKind<Pod>(run, 'Pod').flatMap(toZoneRequest),
@@ -196,9 +196,19 @@ export function buildCloudView(moment: QueryContext): CloudView {
   };
 }
 
-function toRegistration(run: RunSnapshot, node?: Node, kubelet?: KubeletState): Registration {
+function toRegistration(
+  run: RunSnapshot,
+  { entities, network }: ClusterWorld,
+  name: string,
+  node?: Node,
+): Registration {
+  const id = `kubelet/${name}` as const;
+  const kubelet = entities.get(id)?.state as KubeletState | undefined;
   const hasProviderId = Boolean(node?.spec?.providerID);
   if (kubelet?.status !== 'running') return { kubelet: 'stopped', hasProviderId };
+  const { servers } = kubelet.connection;
+  if (servers.length > 0 && servers.every((server) => isCut(network, id, server)))
+    return { kubelet: 'cutOff', hasProviderId };
   // A timestamp is rounded down to the second.
   const isReused =
     node && toRunMicros(run.epoch, node.metadata.creationTimestamp) + SECOND < kubelet.startedAt;
