@@ -15,7 +15,7 @@ import { GAP, ROW_GAP, type ServiceContext } from './arrangeService';
 
 /** A pod in its version's color, under the first of `notes` that fits. */
 function layoutPod(
-  { objects, rows, getCell }: ServiceContext,
+  { objects, labels, rows, getCell }: ServiceContext,
   pod: PodItem,
   index: number,
   notes: readonly string[],
@@ -28,6 +28,7 @@ function layoutPod(
   const at = { x: getCenter(cell).x - width / 2, y: cell.y };
   const note = {
     id: `${pod.id} note`,
+    label: labels.selectorHint,
     text: chooseFitting(notes, cell.width),
     style: 'middle quiet',
   };
