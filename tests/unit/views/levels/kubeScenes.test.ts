@@ -2,12 +2,14 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import type { CountBoard } from '../../../../src/scenario/levels/roles/controller';
 import { listMoves } from '../../../../src/scenario/run/levelMoves';
 import { buildMoveFilm } from '../../../../src/views/levels/film';
 import { MIN_CANVASES } from '../../../../src/views/levels/levelCanvas';
 import { ROLE_LOADERS } from '../../../../src/views/levels/roleLoaders';
 import type { Mark } from '../../../../src/viz/marks';
 import { getMark, hasMark, readText } from '../../../support/drawnMarks';
+import { findMarkProblems } from '../../../support/geometry';
 import { openLevel, openLevelText } from '../../../support/levels';
 
 type Level = Awaited<ReturnType<typeof openLevel>>;
@@ -95,6 +97,29 @@ describe('keeping the count', () => {
       expect(keys.filter((pod) => !hasMark(last, pod))).toEqual([key]);
     }
     expect((await level.play(['delete-1:unknown'])).turns).toEqual([]);
+  });
+
+  test.each([
+    [4, ['delete/shop-0', 'delete/shop-1', 'delete/shop-2', 'delete/shop-3']],
+    [30, ['move/delete-1']],
+  ])('on a phone, one of %i pods is deleted by %j', async (count, keys) => {
+    const level = await openLevel(ID);
+    const { next, frames } = await level.play([]);
+    const known = next?.known as CountBoard;
+    const pods = Array.from({ length: count }, (_, i) => ({ ...known.pods[0], name: `shop-${i}` }));
+    const canvas = MIN_CANVASES.narrow;
+    const { marks } = (await ROLE_LOADERS.controller()).layoutBoard({
+      lang: 'en',
+      scenario: level.scenario,
+      turn: { ...(next ?? expect.fail('no turn')), known: { ...known, pods } },
+      earlier: [],
+      chosen: null,
+      picture: frames.at(-1)?.picture,
+      canvas,
+    });
+    const deletions = marks.filter(({ data }) => data?.move === 'delete-1');
+    expect(deletions.map(({ key }) => key)).toEqual(keys);
+    expect(findMarkProblems({ ...canvas, marks })).toEqual([]);
   });
 
   test('a controller that is down sees no pods, and returns without a message', async () => {
