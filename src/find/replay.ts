@@ -120,7 +120,7 @@ function buildLesson(
       );
       return {
         stop,
-        say: joinLines(' · ', at),
+        clauses: [joinLines(' · ', at)],
         ...(figure && (i === 0 ? { from: stop, show: figure.show } : { fly: figure.fly ?? [] })),
       };
     }),

@@ -1,6 +1,7 @@
 /** Renames the retired keys of a stored scenario, and finds the way back for the positions of errors. */
 
 import type { DocumentPath, Finding } from '../scenario/format/findings';
+import { toWrittenSentencePath } from './stepSentences';
 
 interface RenamedKey {
   /** Current names of the keys from the document's root down to the map that has the key. */
@@ -62,7 +63,7 @@ export function toWrittenPath(path: DocumentPath, hasKey: HasKey): DocumentPath 
     if (hasKey([...writtenParent, oldName]) && !hasKey([...writtenParent, name]))
       written[parent.length] = oldName;
   }
-  return written;
+  return toWrittenSentencePath(written, hasKey);
 }
 
 function renameKey(value: unknown, parent: readonly string[], from: string, to: string): unknown {

@@ -19,7 +19,7 @@ const NAMED_MAP_KEYS = new Set(['moments', 'facts']);
 
 /** The fields that no longer have an effect, by the key of their map or of its list. */
 const UNUSED_FIELDS: ReadonlyMap<string, readonly string[]> = new Map([
-  ['lesson', ['noteRef']],
+  ['lesson', ['noteRef', 'panels']],
   ['summary', ['note']],
   ['actions', ['show', 'through']],
 ]);

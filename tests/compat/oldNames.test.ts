@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { getStepLabels } from '../../src/features/session/playback/trackSegments';
 import { findStepAtOffset } from '../../src/features/teaching/builder/draftText';
 import { resolveFindJob } from '../../src/find/request';
 import { parseScenario as parseWithApi, runScenario } from '../../src/index';
@@ -178,9 +179,45 @@ test('fields that have no effect are dropped, and those of the same name elsewhe
 lesson: [{ stop: 2s, say: Look., show: [members], through: [1s] ${step} }]
 summary: { takeaway: Done., actions: [{ label: Try, actions: [{ do: heal }] ${attempt} }] ${summary} }
 `;
-  const scenario = readScenario(write(', noteRef: E5', ', note: E5', ', show: [a], through: [1s]'));
+  const scenario = readScenario(
+    write(', noteRef: E5, panels: [raft]', ', note: E5', ', show: [a], through: [1s]'),
+  );
   expect(scenario).toEqual(readScenario(write('', '', '')));
   expect(scenario.lesson[0]?.scene).toMatchObject({ show: ['members'], through: [{ at: 1e6 }] });
+});
+
+describe('a step’s say', () => {
+  const write = (step: string, figure = '') => `${HEAD}${figure}
+lesson:
+  - { stop: 1s, clauses: [First.] }
+  - stop: 2s
+    facts: { term: { path: etcd.term, at: 2s } }
+    ${step}
+`;
+  const variants = '[{ if: { fact: term, above: 1 }, text: Late. }, { text: "Term {term}." }]';
+
+  test.each(['', 'figure: ring'])('is its only clause, with "%s"', (figure) => {
+    const { lesson } = readScenario(write(`say: ${variants}`, figure));
+    expect(lesson).toEqual(readScenario(write(`clauses: [{ say: ${variants} }]`, figure)).lesson);
+    expect(lesson[1]?.say.map(({ text }) => text.ko)).toEqual(['Late.', 'Term {term}.']);
+    expect(lesson[1]?.scene === null).toBe(figure === '');
+  });
+
+  test('keeps its own number without a figure, as its links expect', () => {
+    const getLabels = (step: string, figure = '') =>
+      getStepLabels(readScenario(write(`${step}\n    answers: true`, figure)));
+    expect(getLabels('say: Look.')).toEqual(['1', '2']);
+    expect(getLabels('say: Look.', 'figure: ring')).toEqual(['1', '1a']);
+    expect(getLabels('clauses: [Look.]')).toEqual(['1', '1a']);
+  });
+
+  test.each([
+    ['say: "{typo}"', 'lesson[1].say'],
+    ['say: [{ if: { fact: typo, above: 1 }, text: A }, { text: B }]', 'lesson[1].say[0].if'],
+    ['say: One.\n    clauses: [Two.]', 'lesson[1].say'],
+  ])('has its problem where it is written: %s', (step, path) => {
+    expect(parseScenario(write(step))).toMatchObject({ problems: [{ path }] });
+  });
 });
 
 test('the old messages between pods match only those of `asks`', () => {

@@ -61,7 +61,7 @@ export function buildExperimentDocument(
     timeline: [],
     ...pick(experiment, RUN_FIELDS),
     // The schema requires a step's text, which is never shown.
-    lesson: [{ ...defaults, ...pick(experiment, SCENE_FIELDS), say: '-' }],
+    lesson: [{ ...defaults, ...pick(experiment, SCENE_FIELDS), clauses: ['-'] }],
   };
 }
 

@@ -159,36 +159,28 @@ const gesture = v.strictObject({
 });
 
 /** A step of the lesson; its narration is bound to facts of the run. */
-const narratedStep = v.pipe(
-  v.strictObject({
-    id: v.exactOptional(name),
-    stop: momentRef,
-    say: v.optional(v.nullable(say), null),
-    clauses: v.optional(v.pipe(v.array(clause), v.maxLength(3)), []),
-    show: v.optional(v.nullable(v.array(v.string())), null),
-    shows: v.exactOptional(v.string()),
-    fly: v.optional(v.array(flight), []),
-    from: v.optional(v.nullable(momentRef), null),
-    through: v.optional(waypoints, []),
-    wait: v.optional(v.nullable(duration), null),
-    lasts: v.optional(v.nullable(duration), null),
-    answers: v.optional(v.boolean(), false),
-    facts: v.optional(v.record(name, fact), {}),
-    focus: v.optional(v.array(v.string()), []),
-    notes: v.optional(bilingual),
-    panels: v.optional(v.nullable(panels), null),
-    ask: v.optional(v.nullable(question), null),
-    gesture: v.exactOptional(gesture),
-    real: v.exactOptional(
-      v.pipe(v.array(createRealItemSchema(momentRef)), v.maxLength(4, 'use at most four items')),
-    ),
-    component: v.exactOptional(v.picklist(COMPONENTS, `write one of ${COMPONENTS.join(', ')}`)),
-  }),
-  v.check(
-    ({ say, clauses }) => (say !== null) !== clauses.length > 0,
-    'write either say or clauses',
+const narratedStep = v.strictObject({
+  id: v.exactOptional(name),
+  stop: momentRef,
+  clauses: v.pipe(v.array(clause), v.minLength(1, 'add a sentence'), v.maxLength(3)),
+  show: v.optional(v.nullable(v.array(v.string())), null),
+  shows: v.exactOptional(v.string()),
+  fly: v.optional(v.array(flight), []),
+  from: v.optional(v.nullable(momentRef), null),
+  through: v.optional(waypoints, []),
+  wait: v.optional(v.nullable(duration), null),
+  lasts: v.optional(v.nullable(duration), null),
+  answers: v.optional(v.boolean(), false),
+  facts: v.optional(v.record(name, fact), {}),
+  focus: v.optional(v.array(v.string()), []),
+  notes: v.optional(bilingual),
+  ask: v.optional(v.nullable(question), null),
+  gesture: v.exactOptional(gesture),
+  real: v.exactOptional(
+    v.pipe(v.array(createRealItemSchema(momentRef)), v.maxLength(4, 'use at most four items')),
   ),
-);
+  component: v.exactOptional(v.picklist(COMPONENTS, `write one of ${COMPONENTS.join(', ')}`)),
+});
 
 const experimentStep = v.strictObject({
   id: narratedStep.entries.id,
@@ -199,7 +191,7 @@ const experimentStep = v.strictObject({
 
 const lessonStep = v.union(
   [narratedStep, experimentStep],
-  'write a step: {stop: …, say: …} or {experiment: …}',
+  'write a step: {stop: …, clauses: […]} or {experiment: …}',
 );
 
 /** The `do` and the fields of each action. */

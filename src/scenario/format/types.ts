@@ -123,13 +123,12 @@ export interface LessonStep {
   /** The step's name in links, which stays the same when steps are added or reordered. */
   readonly id?: string;
   readonly stop: MomentRef;
+  /** The clauses as one sentence. */
   readonly say: readonly TextVariant[];
   readonly facts: Readonly<Record<string, FactSpec>>;
   readonly focus: readonly string[];
   /** Presenter notes, shown only in the speaker view. */
   readonly notes?: LocalizedText;
-  /** The panels of this step; null uses the scenario's. */
-  readonly panels: readonly PanelName[] | null;
   readonly ask: LessonQuestion | null;
   /** With an experiment, the step says its question, and the lesson's own run stays where it was. */
   readonly experiment?: Experiment;

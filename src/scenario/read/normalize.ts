@@ -84,8 +84,7 @@ function toNarratedStep(
     stop: lesson.slice(0, index).findLast(isNarrated)?.stop ??
       first?.from ??
       first?.stop ?? { at: 0 },
-    say: [{ if: null, text: { en: '', ko: '' } }],
-    clauses: [],
+    clauses: [{ say: [{ if: null, text: { en: '', ko: '' } }], when: null }],
     show: null,
     fly: [],
     from: null,
@@ -95,37 +94,19 @@ function toNarratedStep(
     answers: false,
     facts: {},
     focus: [],
-    panels: null,
     ask: null,
   };
 }
 
-/**
- * Layers carry over until a step sets `show`. Beside the panels, clauses are joined into one
- * sentence; on a figure, a plain sentence becomes one clause.
- */
+/** Layers carry over until a step sets `show`. */
 function normalizeLessonStep(
   raw: RawLessonStep,
   index: number,
   lesson: readonly RawLessonStep[],
   figure: RawDocument['figure'],
 ): LessonStep {
-  const {
-    clauses: writtenClauses,
-    show,
-    fly,
-    from,
-    through,
-    wait,
-    lasts,
-    answers,
-    say,
-    ask,
-    ...rest
-  } = raw;
+  const { clauses, show, fly, from, through, wait, lasts, answers, ask, ...rest } = raw;
   const figureDefinition = findFigure(figure ?? '');
-  const clauses =
-    figureDefinition !== null && say !== null ? [{ say, when: null }] : writtenClauses;
   const inheritedLayers = lesson.slice(0, index).findLast((step) => step.show !== null)?.show;
   const layers =
     show ??
@@ -137,8 +118,9 @@ function normalizeLessonStep(
   return {
     ...rest,
     ask: ask === null ? null : { ...ask, explain: ask.explain ?? [] },
-    say: say ?? joinClauses(clauses),
-    scene: clauses.length === 0 ? null : scene,
+    say: joinClauses(clauses),
+    // Without a figure, a step needs its scene only to share the number of its question.
+    scene: figureDefinition !== null || answers ? scene : null,
   } as LessonStep;
 }
 

@@ -5,6 +5,7 @@ import { convertEngine2Document, isEngine2Document } from '../../migrations/engi
 import { dropDocumentEngines } from '../../migrations/engineFields';
 import { findKeyConflicts, toWrittenFinding } from '../../migrations/oldKeys';
 import { convertOldNames } from '../../migrations/oldNames';
+import { convertStepSentences } from '../../migrations/stepSentences';
 import { canonicalJson } from '../../sim/base/kernel/json';
 import { RecentMap } from '../../sim/base/kernel/recentMap';
 import { explainMixedSteps, withExperiments } from '../experiments/lessonExperiments';
@@ -30,7 +31,8 @@ export function readDocument(value: unknown): ReadResult {
   if (version !== null) return { findings: [version] };
   const conflicts = findKeyConflicts(value);
   if (conflicts.length > 0) return { findings: conflicts };
-  const current = convertEngine2Document(dropDocumentEngines(convertOldNames(value)));
+  const renamed = convertStepSentences(convertOldNames(value));
+  const current = convertEngine2Document(dropDocumentEngines(renamed));
   const stepOrder = isEngine2Document(value) && { allowsAnyStepOrder: true as const };
   const result = isLabDocument(current) ? validateLabDocument(current) : validateDocument(current);
   return 'scenario' in result

@@ -56,6 +56,8 @@ export function checkLesson(scenario: Scenario): Finding[] {
     ...checkRealItems(scenario),
     ...lesson.flatMap((step, i): Finding[] => {
       const path = ['lesson', i];
+      // The sentence has the variants of this clause.
+      const varying = Math.max(0, step.scene?.clauses.findIndex(({ say }) => say.length > 1) ?? 0);
       const findings = isAfterEnd(step.stop)
         ? [
             createFinding(
@@ -74,7 +76,7 @@ export function checkLesson(scenario: Scenario): Finding[] {
         ...(step.real ?? []).flatMap(({ title }, j) =>
           title ? checkText(title, step.facts, [...path, 'real', j, 'title'], 'the title') : [],
         ),
-        ...checkVariants(step.say, step.facts, [...path, 'say']),
+        ...checkVariants(step.say, step.facts, [...path, 'clauses', varying, 'say']),
         ...(step.ask === null ? [] : checkQuestion(step.ask, step, [...path, 'ask'])),
       ];
     }),

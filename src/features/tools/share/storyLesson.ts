@@ -3,12 +3,11 @@
 import type { Orrery } from '../../../hooks/useOrrery';
 import { getWordingContext } from '../../../hooks/useWordingContext';
 import type { Lang, LocalizedText } from '../../../i18n/text';
-import type { StoryNote, StoryView } from '../../../protocols/link/story';
+import type { StoryNote } from '../../../protocols/link/story';
 import { serializeDuration } from '../../../sim/kube/config/valueSchemas';
-import { findViewIndex } from '../../../store/sharedStory';
 import { describeMark } from '../story/describeMark';
 import { findNoteMark } from '../story/storyNotes';
-import { hasStory, listStoryViews, loadStoryMarks } from '../story/useWholeStory';
+import { hasStory, loadStoryMarks } from '../story/useWholeStory';
 import { getSentStory } from './storyLink';
 
 export interface StoryLesson {
@@ -41,7 +40,7 @@ export async function buildStoryLesson(
       [describeMark(mark, { ...context, lang }, scenario), ...words.map(formatNote)].join(' ');
     return { at: mark.at, en: getText('en'), ko: getText('ko') };
   });
-  return { title, steps: toLessonSteps(lines, listStoryViews(store.getState())) };
+  return { title, steps: toLessonSteps(lines) };
 }
 
 /** A lesson's question needs a condition for its right answer, so this one stays a sentence. */
@@ -50,7 +49,7 @@ function formatNote({ text, options = [] }: StoryNote): string {
 }
 
 /** The sentences of one moment share a step. Of too many steps, the shortest neighbors are joined. */
-export function toLessonSteps(lines: readonly Line[], views: readonly StoryView[]): object[] {
+export function toLessonSteps(lines: readonly Line[]): object[] {
   const groups: Line[][] = [];
   for (const line of lines) {
     const last = groups.at(-1);
@@ -67,11 +66,6 @@ export function toLessonSteps(lines: readonly Line[], views: readonly StoryView[
     // A step's text has no way to quote the braces of its placeholders.
     const join = (lang: Lang) =>
       group.map((line) => line[lang].replaceAll('{', '｛').replaceAll('}', '｝')).join(' ');
-    const panel = views[findViewIndex(views, at)]?.panel;
-    return {
-      stop: serializeDuration(at),
-      say: { en: join('en'), ko: join('ko') },
-      panels: [panel],
-    };
+    return { stop: serializeDuration(at), clauses: [{ en: join('en'), ko: join('ko') }] };
   });
 }

@@ -89,10 +89,12 @@ test.each([
 
 test('a fork keeps every sentence in at most 20 steps', () => {
   const lines = Array.from({ length: 45 }, (_, i) => ({ at: i * 1e6, en: `s${i}`, ko: `{${i}}` }));
-  const steps = toLessonSteps(lines, [{ at: 0, panel: 'raft' }]);
+  const steps = toLessonSteps(lines);
   expect(steps).toHaveLength(20);
-  expect(steps.map(({ say }) => say.en).join(' ')).toBe(lines.map(({ en }) => en).join(' '));
-  expect(steps.map(({ say }) => say.ko).join()).not.toContain('{');
+  expect(steps.map(({ clauses }) => clauses[0].en).join(' ')).toBe(
+    lines.map(({ en }) => en).join(' '),
+  );
+  expect(steps.map(({ clauses }) => clauses[0].ko).join()).not.toContain('{');
 });
 
 async function openStory(id: string) {
