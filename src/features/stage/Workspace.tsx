@@ -52,7 +52,6 @@ import { useInvitedHandle } from './useInvitedHandle';
 
 // Viewing comes before acting, so the action definitions load after the first picture.
 const ActionMenus = lazyComponent(() => import('../tools/actions/ActionMenus'));
-const FollowView = lazyComponent(() => import('../tools/sequence-diagram/FollowView'));
 const ProblemCount = lazyComponent(() => import('../tools/why/ProblemCount'));
 const SelectedThing = lazyComponent(() => import('./SelectedThing'));
 const StoryWords = lazyComponent(() => import('../tools/story/StoryWords'));
@@ -165,7 +164,7 @@ export function Workspace(props: WorkspaceProps) {
   const hasViews = !compact && !isWhatIf && (!isBare || hasBareViews);
   // The bar's menu leads to the other pictures, and the switch back. A lab's work may need both.
   const hasSwitch = useOrreryState((state) => hasViews && (!!labRules || !showsOwnPicture(state)));
-  const isCompared = useOrreryState(({ comparison, view }) => !!comparison && view.followed === '');
+  const isCompared = useOrreryState(({ comparison }) => comparison !== null);
   const awaitsComparison = useOrreryState(({ view }) => view.awaitsComparison);
   const canAskWhy =
     hasDiagnosis &&
@@ -184,9 +183,6 @@ export function Workspace(props: WorkspaceProps) {
   // A lab's column hides the bar, so its menus stay beside the sentence.
   const isColumn = dockPlace === 'column';
   const isDockFolded = useFoldedDock(!compact && variant === 'article' && dockPlace === 'sheet');
-  const isSinglePicture = useOrreryState(
-    ({ comparison, view }) => comparison === null && view.followed === '',
-  );
   const hasPanel = !compact && dockPlace === 'side';
   const hasTask = useOrreryState(
     ({ run, view }) =>
@@ -209,11 +205,10 @@ export function Workspace(props: WorkspaceProps) {
   const hasStatechart = useOrreryState(
     (state) => (getAccompaniedPanel(state) ?? '') in PANEL_MACHINES,
   );
-  const isPhoneRun =
-    variant === 'article' && dockPlace === 'sheet' && hasStatechart && isSinglePicture;
+  const isPhoneRun = variant === 'article' && dockPlace === 'sheet' && hasStatechart && !isCompared;
   const hasRoomBelow =
     !compact && !isCompared && (showsTries ? width < MIN_COMPANION_WIDTH : isPhoneRun);
-  const companion = isReady && isSinglePicture && !labRules && (
+  const companion = isReady && !isCompared && !labRules && (
     <RenderSlotContext value={null}>
       <Companion variant={variant} />
     </RenderSlotContext>
@@ -222,7 +217,7 @@ export function Workspace(props: WorkspaceProps) {
   const isCompanionInDock =
     !isCompanionOnStage && hasCompanion && dockPlace !== 'strip' && variant !== 'article';
   // An embedded page has no dock for a card's details.
-  const hasCards = (isCalm || isDockFolded) && isMaximized && !compact && isSinglePicture;
+  const hasCards = (isCalm || isDockFolded) && isMaximized && !compact && !isCompared;
   const Main = isNested ? 'div' : 'main';
   return (
     <RenderSlotContext value="page">
@@ -351,11 +346,8 @@ function placeDock(width: number, height: number, isProjectedMap: boolean): Dock
 function StageContent({ variant, isBare }: { variant: LayoutVariant; isBare: boolean }) {
   // The charts draw the other run into the same picture.
   const isSplit = useOrreryState((state) => state.comparison !== null && !showsCharts(state));
-  const followed = useOrreryState(({ view }) => view.followed);
   const picture = <Picture variant={variant} isBare={isBare} />;
-  if (isSplit && followed === '')
-    return <CompareView variant={variant} isBare={isBare} fallback={picture} />;
-  return followed === '' ? picture : <FollowView key={followed} id={followed} layout={variant} />;
+  return isSplit ? <CompareView variant={variant} isBare={isBare} fallback={picture} /> : picture;
 }
 
 function SelectionCard() {

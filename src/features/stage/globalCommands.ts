@@ -9,7 +9,6 @@ import { getStagePanel, hasMap, showMainPanel } from '../../store/panelSelectors
 import type { Session } from '../../store/services/session';
 import { changeView, type State, type Store, select } from '../../store/store';
 import { togglePresenting, type View } from '../../store/view';
-import { stopFollowing } from '../tools/sequence-diagram/followObject';
 import { openSpeakerWindow } from './speakerWindow';
 
 export interface CommandContext {
@@ -59,9 +58,7 @@ function dismissTopmost({ store }: CommandContext): void {
   else if (view.cutting !== null) changeView(store, { cutting: null });
   else if (view.maximized) changeView(store, { maximized: false });
   else if (view.dock === 'why') closeWhy(store);
-  else if (view.followed !== '') {
-    stopFollowing(store);
-  } else if (canGoBackToMap(store.getState())) {
+  else if (canGoBackToMap(store.getState())) {
     showMainPanel(store, 'cluster');
   } else if (selection === null && view.presenting !== null) {
     changeView(store, togglePresenting(view));

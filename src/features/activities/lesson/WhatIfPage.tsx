@@ -107,8 +107,7 @@ function hasSomethingToDismiss({ view, selection }: State): boolean {
     view.isBlack ||
     view.marksOpen ||
     view.cutting !== null ||
-    view.dock === 'why' ||
-    view.followed !== ''
+    view.dock === 'why'
   );
 }
 
