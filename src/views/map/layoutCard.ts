@@ -4,6 +4,7 @@
  */
 
 import { MAP_PART_NAMES } from '../../scenario/format/panel';
+import { memoizeByValue } from '../../viz/equality';
 import type { Area } from '../../viz/geometry';
 import { createComponentMark } from '../../viz/kit/component';
 import { createIcon } from '../../viz/kit/icons';
@@ -225,8 +226,10 @@ function layoutFlood(context: MapContext, row: Area): Mark[] | undefined {
   return flood && layoutFloodQueue(context, flood, row);
 }
 
+const layoutSentence = memoizeByValue(fitSentence);
+
 /** Writes the first candidate that fits whole. */
-function layoutSentence(
+function fitSentence(
   item: Omit<NoteItem, 'paragraphs'>,
   candidates: readonly string[],
   style: string,

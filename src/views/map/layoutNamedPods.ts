@@ -5,6 +5,8 @@
  */
 
 import { group } from 'd3-array';
+import type { Lang } from '../../i18n/text';
+import { memoizeByValue } from '../../viz/equality';
 import { type Area, area, type Point } from '../../viz/geometry';
 import { createPodMark, measurePod, type PodItem, type PodState } from '../../viz/kit/pod';
 import type { Mark } from '../../viz/marks';
@@ -15,6 +17,7 @@ import { shortenName } from './folding/shortenName';
 import { DELETE_SPACE, POD_GAP } from './layoutPods';
 import type { MapContext } from './mapContext';
 import type { MapModel } from './mapModel';
+import { mapTexts } from './mapTexts';
 
 type Pod = PodItem & { readonly isOld?: boolean };
 
@@ -33,7 +36,13 @@ interface Form {
 interface Apps {
   readonly names: readonly string[];
   /** The apps that receive the simulated users' requests. */
-  readonly serving: ReadonlySet<string>;
+  readonly serving: readonly string[];
+}
+
+/** All that the pods' layout reads of the map. */
+interface PodsContext {
+  readonly apps: Apps;
+  readonly lang: Lang;
 }
 
 const ROOMY: Form = { size: 'medium', hasDeleteSpace: true };
@@ -66,9 +75,9 @@ const appsCache = new WeakMap<MapModel, Apps>();
 function listApps(model: MapModel): Apps {
   const cached = appsCache.get(model);
   if (cached !== undefined) return cached;
-  const getNames = (pods: readonly PodItem[]) => new Set(pods.map(({ workload }) => workload));
+  const getNames = (pods: readonly PodItem[]) => [...new Set(pods.map(({ workload }) => workload))];
   const apps = {
-    names: [...getNames([...model.nodes.flatMap(({ pods }) => pods), ...model.scheduler.pending])],
+    names: getNames([...model.nodes.flatMap(({ pods }) => pods), ...model.scheduler.pending]),
     serving: getNames(model.usedServices?.flatMap(({ endpoints }) => endpoints) ?? []),
   };
   appsCache.set(model, apps);
@@ -80,7 +89,7 @@ export function countApps(model: MapModel): number {
 }
 
 export function servesUsers(model: MapModel, { workload }: PodItem): boolean {
-  return listApps(model).serving.has(workload);
+  return listApps(model).serving.includes(workload);
 }
 
 export function hasPodProblem({ state }: PodItem): boolean {
@@ -93,14 +102,27 @@ export function hasPodProblem({ state }: PodItem): boolean {
  * with its top right corner at `spareCorner`.
  */
 export function layoutNamedPods(
-  context: MapContext,
+  { model, lang }: MapContext,
   owner: string,
   pods: readonly Pod[],
   bounds: Area,
   spareCorner?: Point,
+): readonly Mark[] {
+  return fitKnownPods(owner, pods, bounds, spareCorner, { apps: listApps(model), lang });
+}
+
+/** From one frame to the next, the pods of most nodes stay the same. */
+const fitKnownPods = memoizeByValue(fitPods);
+
+function fitPods(
+  owner: string,
+  pods: readonly Pod[],
+  bounds: Area,
+  spareCorner: Point | undefined,
+  context: PodsContext,
 ): Mark[] {
-  const { model, texts } = context;
-  const serves = (pod: Pod) => Number(servesUsers(model, pod));
+  const texts = mapTexts[context.lang];
+  const serves = (pod: Pod) => Number(context.apps.serving.includes(pod.workload));
   const ordered = pods.toSorted((a, b) => serves(b) - serves(a));
   const join = (pod: Pod, before: string, after = '') =>
     [before, pod.isOld ? texts.old : '', after].filter(Boolean).join(' ');
@@ -144,7 +166,7 @@ export function layoutNamedPods(
   return [...first, createCount(context, owner, rest, at)];
 }
 
-function createCount({ lang }: MapContext, owner: string, pods: readonly Pod[], at: Point): Mark {
+function createCount({ lang }: PodsContext, owner: string, pods: readonly Pod[], at: Point): Mark {
   const fold = {
     name: owner,
     ids: pods.map(({ id }) => id),
@@ -168,7 +190,7 @@ interface Content {
 
 /** Places capsules from left to right, wrapping into rows. Returns null if they do not all fit. */
 function flowCapsules(
-  context: MapContext,
+  context: PodsContext,
   { owner, capsules, folded }: Content,
   bounds: Area,
   form: Form,
@@ -222,7 +244,7 @@ function flowCapsules(
  * around the delete button.
  */
 function fitCapsule(
-  { model }: MapContext,
+  { apps }: PodsContext,
   { pods, suffixes }: Capsule,
   maxWidth: number,
   form: Form,
@@ -241,7 +263,7 @@ function fitCapsule(
   if (nameWidth < Math.min(minNameWidth, measureText(pod.workload, 12, 'strong'))) return null;
   const item = {
     ...shortest,
-    workload: shortenName(pod.workload, listApps(model).names, nameWidth),
+    workload: shortenName(pod.workload, apps.names, nameWidth),
   };
   return {
     item,
@@ -250,7 +272,7 @@ function fitCapsule(
 }
 
 function toGroupItem(
-  { lang }: MapContext,
+  { lang }: PodsContext,
   owner: string,
   { pods }: Capsule,
   item: PodItem,

@@ -9,7 +9,7 @@ import type { MapContext } from './mapContext';
 const MIN_NOTED_ROW_WIDTH = 260;
 
 /** Draws the unscheduled pods in `row`, followed by a note that they have no node, if it fits. */
-export function layoutPendingPods(context: MapContext, row: Area): Mark[] {
+export function layoutPendingPods(context: MapContext, row: Area): readonly Mark[] {
   const { model, texts } = context;
   const { pending } = model.scheduler;
   const text = texts.haveNoNode(pending.length);

@@ -43,17 +43,17 @@ export function createIcon(
   const outline = (path: string): MarkPart => ({ path, stroke: paint, strokeWidth });
   const solid = (path: string): MarkPart => ({ path, fill: paint });
   const inner = r - strokeWidth / 2;
-  const ring = outline(buildCircle(at, inner));
+  const ring = () => outline(buildCircle(at, inner));
   const s = 0.7 * r;
   switch (name) {
     case 'dashedRing':
-      return [{ ...ring, dash: pathData`${0.58 * inner} ${0.467 * inner}` }];
+      return [{ ...ring(), dash: pathData`${0.58 * inner} ${0.467 * inner}` }];
     case 'ring':
-      return [ring];
+      return [ring()];
     case 'quarter':
-      return [ring, solid(pathData`M${x} ${y}v${-r}a${r} ${r} 0 0 1 ${r} ${r}z`)];
+      return [ring(), solid(pathData`M${x} ${y}v${-r}a${r} ${r} 0 0 1 ${r} ${r}z`)];
     case 'half':
-      return [ring, solid(pathData`M${x} ${y - r}a${r} ${r} 0 0 0 0 ${2 * r}z`)];
+      return [ring(), solid(pathData`M${x} ${y - r}a${r} ${r} 0 0 0 0 ${2 * r}z`)];
     case 'dot':
       return [solid(buildCircle(at, r))];
     case 'warning':
@@ -66,7 +66,7 @@ export function createIcon(
         },
       ];
     case 'slash':
-      return [ring, outline(pathData`M${x - r} ${y + r}L${x + r} ${y - r}`)];
+      return [ring(), outline(pathData`M${x - r} ${y + r}L${x + r} ${y - r}`)];
     case 'check':
       return [outline(pathData`M${x - 0.9 * r} ${y}l${0.6 * r} ${s}l${1.2 * r} ${-2 * s}`)];
     case 'cross':
