@@ -1,10 +1,11 @@
 /** Opens the picture that contains a handle (a button), then highlights and focuses the handle. */
 
 import { getStagePanel } from '../../../../store/panelSelectors';
-import { formatSelection, parseSelection } from '../../../../store/selection';
-import { changeView, type State, type Store, select } from '../../../../store/store';
+import { parseSelection } from '../../../../store/selection';
+import { select } from '../../../../store/store';
 import type { PaletteContext } from '../paletteEntry';
 import { formatPlaceLink, getPanelName, getPictureLink, type HandlePlace } from './gesture';
+import { highlightHandle } from './highlightHandle';
 
 /** How long a picture may take to load and draw a handle. */
 const MAX_WAIT_MS = 20_000;
@@ -50,31 +51,6 @@ export async function pointAtHandle(
     handle?.focus();
     return handle === document.activeElement ? handle : null;
   });
-}
-
-/**
- * Highlights the handle until the user acts or turns to something else. Returns a function that
- * says whether it is still highlighted.
- */
-function highlightHandle(store: Store, key: string): () => boolean {
-  const identifyScene = (state: State): string =>
-    [
-      state.runId,
-      state.run?.input.actions.length,
-      getStagePanel(state)?.name,
-      formatSelection(state.selection),
-      state.view.paletteOpen,
-    ].join();
-  changeView(store, { pointedHandle: key, paletteOpen: false });
-  const start = identifyScene(store.getState());
-  let isHighlighted = true;
-  const unsubscribe = store.subscribe((state) => {
-    if (identifyScene(state) === start) return;
-    isHighlighted = false;
-    unsubscribe();
-    changeView(store, { pointedHandle: null });
-  });
-  return () => isHighlighted;
 }
 
 /**
