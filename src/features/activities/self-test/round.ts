@@ -6,6 +6,7 @@
 import { getLabel, listAnswers, type Question } from '../../../content/questions/questionBank';
 import type { LocalizedText } from '../../../i18n/text';
 import type { StepRef } from '../../../scenario/format/stepIds';
+import type { ExperimentSetting } from '../../../scenario/format/types';
 
 export interface Option {
   readonly label: LocalizedText;
@@ -42,6 +43,12 @@ export interface Card {
     readonly edition?: string;
     readonly index: number;
     readonly context: readonly LocalizedText[];
+  };
+  /** For an experiment's new case: its step, and the setting whose run draws and explains it. */
+  readonly newCase?: {
+    readonly lesson: string;
+    readonly index: number;
+    readonly setting: ExperimentSetting;
   };
   /** How many times the card has been answered wrongly in this round. */
   readonly misses: number;

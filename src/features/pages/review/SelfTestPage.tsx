@@ -42,7 +42,8 @@ export default function SelfTestPage() {
   const solved = round.filter(({ isSolved }) => isSolved).length;
   const testName = chapter ? `${labels.selfTest}: ${chapter.name[lang]}` : labels.courseTest;
   const isFirst = card === round[0] && card?.misses === 0;
-  const cardKind = card?.question && hasAnswerPicture(card.question) ? 'run' : 'plain';
+  const cardKind =
+    card?.newCase || (card?.question && hasAnswerPicture(card.question)) ? 'run' : 'plain';
   return (
     <div className="page home review-page">
       <ReviewBar />

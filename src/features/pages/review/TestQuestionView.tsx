@@ -1,16 +1,18 @@
 /** One question of a test or a review, and after a choice its answer. */
 
-import { useEffect, useRef } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { QuestionOptions } from '../../../components/QuestionOptions';
 import { hasAnswerPicture } from '../../../content/questions/answerPictures';
 import { lazyComponent } from '../../../hooks/lazyModule';
 import { useOrreryState } from '../../../hooks/useOrrery';
+import type { LocalizedText } from '../../../i18n/text';
 import type { Card } from '../../activities/self-test/round';
 import { CardAnswer, CardLinks, CardListing, CardText } from './CardParts';
 import type { OpenRound } from './openRounds';
 import { reviewTexts } from './reviewTexts';
 
 const AnswerPicture = lazyComponent(() => import('./AnswerPicture'));
+const NewCasePicture = lazyComponent(() => import('./NewCasePicture'));
 const StepPicture = lazyComponent(() => import('./StepPicture'));
 
 /** Fits a phone's column. selfTest.css reserves the room. */
@@ -26,13 +28,9 @@ interface Props {
 export function TestQuestionView({ card, choice, onChoose, onContinue }: Props) {
   const lang = useOrreryState(({ view }) => view.lang);
   const labels = reviewTexts[lang];
-  const {
-    prompt,
-    options,
-    reasons: [reason, rule],
-    scene,
-    question,
-  } = card;
+  const { prompt, options, scene, question, newCase } = card;
+  const [outcome, setOutcome] = useState<LocalizedText>();
+  const [reason = outcome, rule] = card.reasons;
   const answer = options.findIndex(({ isRight }) => isRight);
   const objection = options[choice ?? -1]?.because;
   const start = useRef<HTMLHeadingElement>(null);
@@ -80,6 +78,11 @@ export function TestQuestionView({ card, choice, onChoose, onContinue }: Props) 
       {question && hasAnswerPicture(question) && (
         <div className="test-run" data-answered={choice !== null}>
           <AnswerPicture question={question} isAnswered={choice !== null} />
+        </div>
+      )}
+      {newCase && (
+        <div className="test-run" inert>
+          <NewCasePicture newCase={newCase} isAnswered={choice !== null} onExplained={setOutcome} />
         </div>
       )}
       <p role="status">

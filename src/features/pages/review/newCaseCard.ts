@@ -19,10 +19,10 @@ export function createNewCaseCard(
   outlines: readonly LessonOutline[],
   random: () => number,
 ): Card | undefined {
-  const newCase = findCourseStep(outlines, { lesson, id })?.newCase;
+  const { newCase, index = 0 } = findCourseStep(outlines, { lesson, id }) ?? {};
   const right = newCase?.options.find(({ outcomes }) => outcomes.includes(outcome));
   if (newCase?.hash !== hash || right === undefined) return undefined;
-  const { task, controls, question, options, rule } = newCase;
+  const { task, controls, question, options } = newCase;
   const listChoices = (lang: Lang) =>
     controls.map(({ label, values }, i) => `${label[lang]}: ${values[setting[i] ?? 0]?.[lang]}`);
   const ask = (lang: Lang) =>
@@ -35,7 +35,8 @@ export function createNewCaseCard(
       ordered.map(({ text }) => ({ label: text })),
       random,
     ),
-    reasons: rule ? [rule] : [],
+    reasons: [],
+    newCase: { lesson, index, setting },
     step: { lesson, id },
     misses: 0,
     isSolved: false,

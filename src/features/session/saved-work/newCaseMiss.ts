@@ -38,7 +38,6 @@ export interface NewCaseOutline {
   readonly controls: readonly { label: LocalizedText; values: readonly LocalizedText[] }[];
   readonly question: LocalizedText;
   readonly options: readonly NewCaseOption[];
-  readonly rule: LocalizedText | undefined;
 }
 
 export function outlineNewCase(experiment: Experiment, question: LocalizedText): NewCaseOutline {
@@ -51,7 +50,6 @@ export function outlineNewCase(experiment: Experiment, question: LocalizedText):
     })),
     question,
     options: listNewCaseOptions(experiment),
-    rule: experiment.rule,
   };
 }
 
