@@ -1,6 +1,7 @@
 import { BUILDER_PAGE, NEW_LESSON_PAGE } from '../../../store/appLocation';
 import { changeView, type State } from '../../../store/store';
 import { forkIntoBuilder } from '../../tools/share/runAsFile';
+import { openShare } from './openRun';
 import type { PaletteEntry } from './paletteEntry';
 
 /** Palette entries for the builder, the run search and exports. */
@@ -10,12 +11,8 @@ export function getAuthoringEntries({ place, run }: State): PaletteEntry[] {
     WRITE_LESSON_ENTRY,
     FIND_RUN_ENTRY,
     CLASSROOM_FILE_ENTRY,
-    ...(run === null
-      ? []
-      : [
-          FORK_ENTRY,
-          ...EXPORT_ENTRIES.filter(({ id }) => id !== 'save/print' || place.page === 'lesson'),
-        ]),
+    ...(run === null ? [] : [FORK_ENTRY]),
+    ...EXPORT_ENTRIES,
   ];
 }
 
@@ -78,7 +75,7 @@ const EXPORT_ENTRIES = (
     group: 'commands',
     title,
     keywords:
-      'export download spreadsheet slide mermaid xstate 스프레드시트 슬라이드 내보내기 내려받기 다운로드',
-    run: ({ store }) => changeView(store, { shareOpen: kind }),
+      'export download spreadsheet slide mermaid sequence diagram xstate 시퀀스 다이어그램 스프레드시트 슬라이드 내보내기 내려받기 다운로드',
+    run: (context) => void openShare(context, kind),
   }),
 );

@@ -157,6 +157,7 @@ export function getLabEntries(entries: readonly LabEntry[]): PaletteEntry[] {
   return [...LAB_PAGES, ...labs].map(({ link, ...entry }) => ({
     ...entry,
     id: link.slice('#/'.length),
+    firstFor: [entry.title.en, entry.title.ko],
     group: 'scenarios',
     run: ({ navigate }) => navigate(link),
   }));

@@ -2,9 +2,19 @@
 
 import { FIRST_HOUR } from '../../../content/first-hour/firstHour';
 import type { LocalizedText } from '../../../i18n/text';
-import { FAILURES_PAGE, OWN_APP_PAGE, PRACTICE_PAGE } from '../../../store/appLocation';
+import {
+  CLUSTER_PAGE,
+  FAILURES_PAGE,
+  OWN_APP_PAGE,
+  PRACTICE_PAGE,
+  STORIES_PAGE,
+} from '../../../store/appLocation';
 import { changeView } from '../../../store/store';
+import { REVIEW_LINK } from '../../session/saved-work/testHistory';
 import { pageMenuTexts } from '../../teaching/page-menu/texts';
+import { notesTexts } from '../notes/notesTexts';
+import { getSectionLink, TERMS_SECTION } from '../notes/sectionLinks';
+import { reviewTexts } from '../review/reviewTexts';
 import type { PaletteEntry } from './paletteEntry';
 
 interface FeaturePage extends Pick<PaletteEntry, 'id' | 'title' | 'keywords'> {
@@ -34,14 +44,31 @@ const PAGES: readonly FeaturePage[] = [
     id: 'failures',
     buttons: { en: 'failures, down, who is down, who is down?', ko: '장애' },
   },
+  { ...CLUSTER_PAGE, id: 'home', buttons: { en: 'home', ko: '홈' } },
+  { ...STORIES_PAGE, id: 'stories', buttons: { en: 'examples', ko: '예제' } },
   { ...PRACTICE_PAGE, id: 'practice' },
+  {
+    id: 'terms',
+    title: { en: notesTexts.en.terms, ko: notesTexts.ko.terms },
+    link: getSectionLink(TERMS_SECTION),
+    keywords: 'glossary 용어집',
+  },
+  {
+    id: 'review',
+    title: { en: reviewTexts.en.review, ko: reviewTexts.ko.review },
+    link: REVIEW_LINK,
+  },
 ];
 
 export const FEATURE_ENTRIES: readonly PaletteEntry[] = [
   ...PAGES.map(
     ({ id, link, buttons, ...entry }): PaletteEntry => ({
       ...entry,
-      firstFor: buttons ? `${buttons.en}, ${buttons.ko}`.split(', ') : [],
+      firstFor: [
+        entry.title.en,
+        entry.title.ko,
+        ...(buttons ? `${buttons.en}, ${buttons.ko}`.split(', ') : []),
+      ],
       id: `feature/${id}`,
       group: 'commands',
       run: ({ navigate }) => navigate(link),

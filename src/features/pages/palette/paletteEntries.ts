@@ -38,6 +38,7 @@ import { getStepPosition } from '../../session/playback/trackSegments';
 import { canShowVotes } from '../../tools/activity/poll';
 import { getActionEntries } from './actionEntries';
 import { getAuthoringEntries } from './authoringEntries';
+import { withButtons } from './buttonEntries';
 import {
   getGlossaryEntries,
   getLabEntries,
@@ -73,14 +74,14 @@ export function buildPaletteEntries(
     ...getLabEntries(labs),
   ];
   if (place.page !== 'stage' || run === null)
-    return [
+    return withButtons([
       ...scenarios,
       ...getViewEntries(state),
       ...getCommandEntries(state),
       ...getGlossaryEntries(catalog),
       ...tools,
-    ];
-  return [
+    ]);
+  return withButtons([
     ...getEntityEntries(state),
     ...getWhyEntries(state),
     ...getChangesEntries(state),
@@ -94,7 +95,7 @@ export function buildPaletteEntries(
     ...scenarios,
     ...getGlossaryEntries(catalog),
     ...tools,
-  ];
+  ]);
 }
 
 const PENDING_ENTRY: PaletteEntry = {
@@ -203,8 +204,9 @@ export function filterPaletteEntries(
   query: string,
   state: State,
 ): readonly PaletteEntry[] {
-  // Glossary terms appear only in search results.
-  if (query.trim() === '') return entries.filter(({ group }) => group !== 'words');
+  // Glossary terms and buttons appear only in search results.
+  if (query.trim() === '')
+    return entries.filter(({ group }) => group !== 'words' && group !== 'buttons');
   if (/nodes are (?:un)?available|node\(s\) |FailedScheduling .|trigger scale-up/.test(query)) {
     const run: PaletteEntry['run'] = (ctx) => {
       changeView(ctx.store, { handed: { name: '', text: query } });
@@ -468,7 +470,6 @@ function getBranchEntries({ branches, run }: State): PaletteEntry[] {
     }));
 }
 
-/** Omits the current scenario. */
 const THEME_TITLES: Readonly<Record<Theme, LocalizedText>> = {
   light: { en: 'Theme: light', ko: '테마: 밝게' },
   dark: { en: 'Theme: dark', ko: '테마: 어둡게' },

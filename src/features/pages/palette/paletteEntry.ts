@@ -39,6 +39,7 @@ export type PaletteGroup =
   | 'lesson'
   | 'branches'
   | 'commands'
+  | 'buttons'
   | 'view'
   | 'scenarios'
   | 'answers'

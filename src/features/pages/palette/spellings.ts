@@ -82,6 +82,6 @@ export function listSpellings(query: string): string[] {
 export function toTermKey(term: string): string {
   return term
     .toLowerCase()
-    .replace(/[\s-]/g, '')
+    .replace(/[\s…-]/g, '')
     .replace(/(?<=\w{3})s$/, '');
 }

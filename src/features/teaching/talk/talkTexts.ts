@@ -216,6 +216,8 @@ const ko: typeof en = {
   position: (part, total) => `파트 ${part}/${total}`,
 };
 
+export const talkTexts = { en, ko };
+
 export function useTalkTexts(): typeof en {
-  return { en, ko }[useOrreryState(({ view }) => view.lang)];
+  return talkTexts[useOrreryState(({ view }) => view.lang)];
 }

@@ -208,9 +208,9 @@ describe('typed commands', () => {
 });
 
 describe('the palette on the home page', () => {
-  it('offers scenarios, glossary terms and view settings, and nothing else', async () => {
+  it('offers scenarios, glossary terms and view settings, and besides them only buttons', async () => {
     const { entries } = await openPalette('#/');
-    expect(ids(entries)).toEqual([
+    expect(ids(entries.filter(({ group }) => group !== 'buttons'))).toEqual([
       'scenario/first-election',
       'scenario/minority-leader',
       'open',
@@ -226,12 +226,17 @@ describe('the palette on the home page', () => {
       'feature/first-hour',
       'feature/own-app',
       'feature/failures',
+      'feature/home',
+      'feature/stories',
       'feature/practice',
+      'feature/terms',
+      'feature/review',
       'feature/progress',
       'build',
       'write-lesson',
       'find-run',
       'classroom-file',
+      ...['svg', 'csv', 'print', 'film', 'yaml', 'jsonl'].map((kind) => `save/${kind}`),
       ...STATECHART_IDS,
       'review/etcd',
       'course',
