@@ -47,7 +47,7 @@ const ko: Readonly<Record<keyof typeof en, string>> = {
   'tab.try-election': '리더 선출',
   'shortTab.try-election': '리더 선출',
   'tab.try-partition': '네트워크 분할: CAP, PACELC',
-  'shortTab.try-partition': '분할',
+  'shortTab.try-partition': '네트워크 분할',
   'tab.try-placement': '파드 배치',
   'shortTab.try-placement': '파드 배치',
   'tab.own-app': '내 앱',

@@ -21,7 +21,7 @@ const PLAYGROUND = 'playground';
 export default function StoryList(): ReactElement {
   const lang = useOrreryState(({ view }) => view.lang);
   return (
-    <main id="stage" tabIndex={-1} className="story-list">
+    <main id="stage" tabIndex={-1} className="story-catalog">
       <Examples lang={lang} />
       <Stories lang={lang} />
     </main>
