@@ -37,8 +37,8 @@ interface Button {
 
 type StartId = keyof typeof releaseTexts.en.starts;
 
-function readLabels<Texts>(tables: Readonly<Record<Lang, Texts>>) {
-  return (read: (texts: Texts) => string): LocalizedText => ({
+function readLabels<Tables extends Readonly<Record<Lang, unknown>>>(tables: Tables) {
+  return (read: (texts: Tables[Lang]) => string): LocalizedText => ({
     en: read(tables.en),
     ko: read(tables.ko),
   });
@@ -132,7 +132,7 @@ const BAR_BUTTONS: readonly Button[] = [
 
 /** The bar's menu leads to these pictures of a cluster. */
 const PICTURE_BUTTONS = PANELS.filter(({ name }) =>
-  ['cluster', 'machines', 'placement', 'charts'].includes(name),
+  ['cluster', 'machines', 'placement', 'charts', 'network'].includes(name),
 ).map(
   ({ name, title }): Button => ({
     id: `view/panel/${name}`,
