@@ -14,7 +14,7 @@ import {
 import { chooseFromMenu } from './support/workspace';
 
 const button = (page: Page, name: string) =>
-  page.getByRole('button', { name, exact: true }).and(page.locator(':not(.header *, .home-bar *)'));
+  page.getByRole('button', { name, exact: true }).and(page.locator(':not(.header *)'));
 const findStatus = (page: Page) => page.locator('.search-summary');
 
 async function openFound(page: Page): Promise<void> {

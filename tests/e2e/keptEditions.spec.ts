@@ -129,7 +129,7 @@ test('a link with a free control offers only that one, and keeps the other value
 
 test('an imported progress file is stored with its steps and editions', async ({ page }) => {
   await open(page, '#/course');
-  await page.locator('.home-bar summary').click();
+  await page.locator('.header summary').click();
   await page.getByRole('button', { name: 'Export or import progress…' }).click();
   const file = `${RECORDED_DIR}/engine-25/progress.json`;
   await page.getByRole('dialog').getByLabel('Import…').setInputFiles(file);

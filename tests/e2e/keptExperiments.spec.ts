@@ -71,7 +71,7 @@ test('a talk keeps its title, its experiment and its moment with a setting', asy
 /** Lists what an export holds, after importing `file`. A step may have a successor, so it has none. */
 async function exportProgress(page: Page, file?: string): Promise<string[]> {
   await open(page, '#/course');
-  await page.locator('.home-bar summary').click();
+  await page.locator('.header summary').click();
   await page.getByRole('button', { name: 'Export or import progress…' }).click();
   const dialog = page.getByRole('dialog');
   if (file) await dialog.getByLabel('Import…').setInputFiles(file);

@@ -76,7 +76,7 @@ test(
 
 test('a scheduler message pasted into the search leads to its explanation', async ({ page }) => {
   await open(page, '#/?lang=ko&theme=dark');
-  await page.locator('.home-search').click();
+  await page.locator('.header-search').click();
   await page.getByRole('dialog').getByRole('combobox').fill(EXAMPLE_FAILED_MESSAGE);
   await page.getByRole('option', { name: /Pending일까요/ }).click();
   await expect(page.locator('.wp-funnel b')).toHaveText(['25', '24', '17', '9', '2', '0']);
@@ -145,7 +145,7 @@ test('a dump opened on the home page becomes a run after confirmation, and is st
   page,
 }) => {
   await open(page, '#/');
-  await page.locator('.home-bar summary').click();
+  await page.locator('.header summary').click();
   await press(page, 'Open a file…');
   const buffer = Buffer.from(JSON.stringify(createLargeDump(1, true)));
   await page

@@ -161,7 +161,7 @@ test(
 
 test('an imported progress file is stored and can be exported again', async ({ page }) => {
   await open(page, '#/course');
-  await page.locator('.home-bar summary').click();
+  await page.locator('.header summary').click();
   await page.getByRole('button', { name: 'Export or import progress…' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('Import…').setInputFiles('package.json');

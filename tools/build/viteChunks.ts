@@ -27,12 +27,9 @@ const PAGE_GROUPS: readonly ChunkGroup[] = [
     paths: [
       'src/app/main.tsx',
       'src/features/session/notices/Notice.tsx',
-      'src/components/Menu.tsx',
+      'src/features/stage/Header.tsx',
       'src/hooks/useAsync.ts',
-      'src/protocols/orreryReleases.ts',
-      'src/styles/actions.css',
       'src/content/first-hour/firstHour.ts',
-      'src/features/stage/texts.ts',
       'src/hooks/useSize.ts',
     ],
   },
@@ -58,7 +55,6 @@ const PAGE_GROUPS: readonly ChunkGroup[] = [
   {
     name: 'contents',
     paths: [
-      'src/features/teaching/page-menu/HomeBar.tsx',
       'src/features/session/catalog/useCatalog.ts',
       'src/features/session/catalog/DigestsFailure.tsx',
     ],

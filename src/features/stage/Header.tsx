@@ -1,59 +1,75 @@
-/** The header of lessons, labs and talks, and the parts that it shares with the header of a run. */
+/** The header of every page. */
 
-import { getOtherLang } from '../../i18n/text';
 import './header.css';
-import { type ReactNode, useContext } from 'react';
-import { Dropdown, MenuButton, MenuGroup } from '../../components/Dropdown';
+import { type ComponentProps, type ReactNode, useContext } from 'react';
+import { Dropdown, MenuButton } from '../../components/Dropdown';
+import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useTranslate } from '../../hooks/useTexts';
+import { getOtherLang } from '../../i18n/text';
 import { ORRERY_VERSION } from '../../protocols/orreryReleases';
-import type { Theme } from '../../protocols/theme';
+import { getHomePicture } from '../../store/homePictures';
 import { changeView } from '../../store/store';
-import { THEMES, togglePresenting, type View } from '../../store/view';
+import type { View } from '../../store/view';
+import { useLicenses } from '../session/licenses/useLicenses';
+import { MenuPlaces, PlaceLinks } from '../session/places/PlaceLinks';
 import { HeaderPartsContext } from './headerParts';
-import { openSpeakerWindow } from './speakerWindow';
+import { SiteEntries } from './SiteEntries';
 import { useWorkspaceTexts } from './texts';
 
+const OfflineStatus = lazyComponent(() => import('../session/offline/OfflineStatus'));
+
 interface HeaderProps {
-  readonly title: ReactNode;
-  /** A page between the home page and this one. */
+  /** The page's heading. Without one, the name is. Null if the heading is below the header. */
+  readonly title?: ReactNode;
+  /** A page between the home page and this one. Its link takes the room of the other places. */
   readonly back?: { readonly href: string; readonly text: string } | undefined;
   /** The page's own entries of the More menu. */
   readonly more?: ReactNode;
-  /** Replaces the Share button. */
+  /**
+   * The `SettingsGroups` of a run or an activity, which replace the site's entries in the menu.
+   * Only such a page can be a part of a talk.
+   */
+  readonly settings?: ReactNode;
+  /** A lab's own Share button. */
   readonly share?: ReactNode;
-  /** Leaves only the name, the title and one menu, as above an activity's frame and in a talk. */
+  /** Moves all but the name, the title and the page's place into the menu, as above an activity's frame. */
   readonly isCalm?: boolean | undefined;
   /** Follows the title. */
   readonly children?: ReactNode;
 }
 
-export function Header({ title, back, more, share, children, ...props }: HeaderProps) {
+export function Header({ title, back, more, settings, children, ...props }: HeaderProps) {
   const texts = useWorkspaceTexts();
   const translate = useTranslate();
-  const lang = getOtherLang(useOrreryState(({ view }) => view.lang));
-  const hasRun = useOrreryState(({ place }) => 'route' in place);
-  const talk = useOrreryState(({ view }) => view.talk);
+  const licenses = useLicenses();
   const { TalkMenu, TalkTitle } = useContext(HeaderPartsContext);
+  const lang = getOtherLang(useOrreryState(({ view }) => view.lang));
+  const talk = useOrreryState(({ view }) => (settings ? view.talk : null));
+  const isHome = useOrreryState(
+    (state) => state.place.page === 'stories' || getHomePicture(state) !== undefined,
+  );
+  const hasRun = useOrreryState(({ place }) => 'route' in place);
+  const hasTitle = title !== undefined;
+  const isCalm = props.isCalm === true || talk !== null;
+  const Name = hasTitle ? 'div' : 'h1';
   const langButton = (
     <ViewButton className="quiet" lang={lang} changes={{ lang }}>
       {texts.otherLang}
     </ViewButton>
   );
-  const shareButton =
-    share === undefined && hasRun ? (
-      <ViewButton className="btn" aria-haspopup="dialog" changes={{ shareOpen: true }}>
+  const {
+    share = isCalm && hasRun && (
+      <ViewButton aria-haspopup="dialog" changes={{ shareOpen: true }}>
         {translate('bar.share')}
       </ViewButton>
-    ) : (
-      share
-    );
-  const isCalm = props.isCalm === true || talk !== null;
+    ),
+  } = props;
   const menuEntries = (
     <>
       <div className={isCalm ? 'menu-list' : 'menu-list phone-only'}>
         {isCalm && more}
-        {shareButton}
+        {share}
         {isCalm && (
           <ViewButton aria-haspopup="dialog" changes={{ paletteOpen: true }}>
             {texts.search}
@@ -61,20 +77,22 @@ export function Header({ title, back, more, share, children, ...props }: HeaderP
         )}
         {langButton}
       </div>
+      {talk === null && <MenuPlaces />}
       {more && !isCalm && <div className="menu-list">{more}</div>}
-      <SettingsGroups hasRun={hasRun} />
+      <div>
+        {settings ?? <SiteEntries licenses={licenses} />}
+        <p className="hint-text">Orrery {ORRERY_VERSION}</p>
+      </div>
     </>
   );
   return (
-    <header className={isCalm ? 'header calm' : 'header'}>
-      <a className="header-home" href="#/" aria-label={`Orrery: ${translate('bar.home')}`}>
-        <svg viewBox="0 0 24 24" aria-hidden="true">
-          <circle cx="12" cy="12" r="10" />
-          <ellipse cx="12" cy="12" rx="11" ry="4.5" transform="rotate(-30 12 12)" />
-          <circle cx="12" cy="12" r="3" />
-        </svg>
-        <span>Orrery</span>
-      </a>
+    <header className={`header${hasTitle ? ' with-title' : ''}${isCalm ? ' calm' : ''}`}>
+      <Name className="header-home">
+        <a href="#/">
+          <Logo />
+          <span>Orrery</span>
+        </a>
+      </Name>
       {back && talk === null && (
         <a className="quiet header-back" href={back.href}>
           {back.text}
@@ -82,23 +100,26 @@ export function Header({ title, back, more, share, children, ...props }: HeaderP
       )}
       {title && <h1>{talk && TalkTitle ? <TalkTitle>{title}</TalkTitle> : title}</h1>}
       {children}
+      {!isHome && !hasTitle && <OfflineStatus opensDialog />}
+      {talk === null && <PlaceLinks isBrief={isCalm || back !== undefined} />}
       {!isCalm && (
-        <ViewButton
-          className="quiet header-search"
-          aria-haspopup="dialog"
-          aria-label={texts.search}
-          title={translate('bar.find')}
-          changes={{ paletteOpen: true }}
-        >
-          <svg className="line-icon" viewBox="0 0 16 16" aria-hidden="true">
-            <circle cx="7" cy="7" r="5" />
-            <path d="m11 11 4 4" />
-          </svg>
-          <span>{texts.search}</span>
-          <span aria-hidden="true">/</span>
-        </ViewButton>
+        <>
+          <ViewButton
+            className="quiet header-search"
+            aria-haspopup="dialog"
+            aria-keyshortcuts="/"
+            title={translate('bar.find')}
+            changes={{ paletteOpen: true }}
+          >
+            <svg width="24" height="24" viewBox="0 0 24 24" aria-hidden="true">
+              <circle cx="10" cy="10" r="6.5" />
+              <path d="M15 15l6 6" />
+            </svg>
+            <span>{texts.search}</span>
+          </ViewButton>
+          {langButton}
+        </>
       )}
-      {!isCalm && <div className="wide-only">{langButton}</div>}
       {talk !== null && TalkMenu ? (
         <TalkMenu talk={talk}>{menuEntries}</TalkMenu>
       ) : (
@@ -106,14 +127,15 @@ export function Header({ title, back, more, share, children, ...props }: HeaderP
           {menuEntries}
         </Dropdown>
       )}
-      {!isCalm && <div className="wide-only">{shareButton}</div>}
+      {!isCalm && share && <div className="wide-only">{share}</div>}
       <ExitButton />
+      {licenses.dialog}
     </header>
   );
 }
 
 /** Ends a presentation. */
-export function ExitButton() {
+function ExitButton() {
   const texts = useWorkspaceTexts();
   const presenting = useOrreryState(({ view }) => view.presenting);
   if (presenting === null) return null;
@@ -128,83 +150,22 @@ export function ExitButton() {
   );
 }
 
-/** The last column of the More menu. */
-export function SettingsGroups({ hasRun }: { readonly hasRun: boolean }) {
+/** A body, its orbit and a moon. */
+function Logo() {
   return (
-    <div>
-      <DisplayGroup />
-      {hasRun && <TeachGroup />}
-      <p className="hint-text">Orrery {ORRERY_VERSION}</p>
-    </div>
+    <svg className="header-logo" width="24" height="24" viewBox="0 0 30 30" aria-hidden="true">
+      <circle cx="15" cy="15" r="12.5" className="line" />
+      <ellipse cx="15" cy="15" rx="12.5" ry="5" transform="rotate(-28 15 15)" className="line" />
+      <circle cx="15" cy="15" r="3.4" className="core" />
+      <circle cx="25.4" cy="8.6" r="2.6" />
+    </svg>
   );
 }
 
-type ViewButtonProps = Parameters<typeof MenuButton>[0] & { readonly changes: Partial<View> };
+type ViewButtonProps = ComponentProps<'button'> & { readonly changes: Partial<View> };
 
 /** Changes the view, and closes the menu that it is in. */
 export function ViewButton({ changes, ...props }: ViewButtonProps) {
   const { store } = useOrrery();
   return <MenuButton {...props} onClick={() => changeView(store, changes)} />;
-}
-
-function DisplayGroup() {
-  const { store } = useOrrery();
-  const texts = useWorkspaceTexts();
-  const translate = useTranslate();
-  const view = useOrreryState((state) => state.view);
-  return (
-    <MenuGroup title={texts.display}>
-      {(['bothLanguages', 'reducedMotion'] as const).map((setting) => (
-        <label key={setting}>
-          {texts[setting]}
-          <input
-            type="checkbox"
-            checked={view[setting]}
-            onChange={({ target }) => changeView(store, { [setting]: target.checked })}
-          />
-        </label>
-      ))}
-      <label>
-        {texts.theme}
-        <select
-          value={view.theme}
-          onChange={({ target }) => changeView(store, { theme: target.value as Theme })}
-        >
-          {THEMES.map((theme) => (
-            <option key={theme} value={theme}>
-              {texts.themes[theme]}
-            </option>
-          ))}
-        </select>
-      </label>
-      <ViewButton changes={{ keysOpen: true }}>{translate('bar.keys')}</ViewButton>
-    </MenuGroup>
-  );
-}
-
-export function TeachGroup() {
-  const { store } = useOrrery();
-  const texts = useWorkspaceTexts();
-  const view = useOrreryState((state) => state.view);
-  const { AddToTalk, EditButton } = useContext(HeaderPartsContext);
-  const isMoment = useOrreryState(
-    ({ place }) => place.page === 'stage' && place.route.kind !== 'live',
-  );
-  return (
-    <MenuGroup title={texts.teach}>
-      <ViewButton changes={togglePresenting(view)}>
-        {view.presenting === null ? texts.present : texts.stopPresenting}
-      </ViewButton>
-      {view.role === 'own' && (
-        <>
-          <MenuButton onClick={() => openSpeakerWindow(store)}>{texts.speaker}</MenuButton>
-          <ViewButton changes={{ classroom: 'class' }}>{texts.class}</ViewButton>
-        </>
-      )}
-      <ViewButton changes={{ qrOpen: true }}>{texts.qr}</ViewButton>
-      <ViewButton changes={{ shareOpen: 'print' }}>{texts.handout}</ViewButton>
-      {isMoment && AddToTalk && <AddToTalk />}
-      {EditButton && <EditButton className="quiet" />}
-    </MenuGroup>
-  );
 }

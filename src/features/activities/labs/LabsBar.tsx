@@ -6,6 +6,7 @@ import { type ReactNode, useEffect } from 'react';
 import { useOrrery } from '../../../hooks/useOrrery';
 import { Notice } from '../../session/notices/Notice';
 import { Header } from '../../stage/Header';
+import { SettingsGroups } from '../../stage/SettingsGroups';
 
 interface Props {
   readonly back?: { readonly link: string; readonly text: string } | undefined;
@@ -35,10 +36,11 @@ export function LabsBar({ back, title, heading, share, more, isCalm, children }:
   return (
     <>
       <Header
-        title={heading}
+        title={heading ?? null}
         back={back && { href: back.link, text: back.text }}
         share={share}
         more={more}
+        settings={<SettingsGroups />}
         isCalm={isCalm}
       >
         <div className="labs-bar-middle">{children}</div>

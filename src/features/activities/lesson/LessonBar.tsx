@@ -4,6 +4,7 @@ import { lazyComponent } from '../../../hooks/lazyModule';
 import { useOrreryState } from '../../../hooks/useOrrery';
 import { BatchNotice } from '../../session/notices/BatchNotice';
 import { Header } from '../../stage/Header';
+import { SettingsGroups } from '../../stage/SettingsGroups';
 import { useLessonContext } from './lessonContext';
 import { lessonTexts } from './lessonTexts';
 import { LessonSpeed } from './StepTrack';
@@ -25,7 +26,8 @@ export function LessonBar({ more }: { readonly more?: ReactNode }) {
   return (
     <>
       <Header
-        title={title?.[lang]}
+        title={title?.[lang] ?? null}
+        settings={<SettingsGroups />}
         isCalm
         more={
           <>

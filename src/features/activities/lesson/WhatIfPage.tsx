@@ -20,6 +20,7 @@ import { switchToLesson } from '../../session/playback/switchMode';
 import { getStepPosition } from '../../session/playback/trackSegments';
 import { Header } from '../../stage/Header';
 import { runCommand } from '../../stage/keyboardCommands';
+import { SettingsGroups } from '../../stage/SettingsGroups';
 import { Workspace } from '../../stage/Workspace';
 import { useFeed } from '../../tools/timeline/useFeed';
 import { summaryTexts } from './summaryTexts';
@@ -72,6 +73,7 @@ export default function WhatIfPage(): ReactElement {
     <div className="run-page what-if-page" data-titled>
       <Header
         isCalm
+        settings={<SettingsGroups />}
         title={
           <>
             <span>{title}</span>

@@ -29,7 +29,7 @@ import { useCatalog } from '../../session/catalog/useCatalog';
 import { Notice } from '../../session/notices/Notice';
 import { lookForUpdate } from '../../session/offline/lookForUpdate';
 import { useIsStopDone } from '../../session/saved-work/useIsStopDone';
-import { HomeBar } from '../../teaching/page-menu/HomeBar';
+import { Header } from '../../stage/Header';
 import { isFirstHourNext } from '../home/isFirstHourNext';
 import { StartButton } from '../home/StartButton';
 import { useHomeTranslate } from '../home/texts';
@@ -45,7 +45,7 @@ export default function CoursePage() {
   const { status, entries, retry } = useCatalog();
   return (
     <div className="page home contents course" data-busy={status === 'loading'}>
-      <HomeBar />
+      <Header />
       <Notice />
       <main id="stage" tabIndex={-1}>
         {status === 'failed' && <DigestsFailure retry={retry} />}

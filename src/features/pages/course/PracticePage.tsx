@@ -12,15 +12,15 @@ import { LevelList } from '../../activities/levels/LevelList';
 import { LevelThumbnail } from '../../activities/levels/LevelThumbnail';
 import { loadLevelPictures } from '../../activities/levels/levelPictures';
 import { Notice } from '../../session/notices/Notice';
+import { Header } from '../../stage/Header';
 import { LabList } from '../../teaching/lab-pages/LabList';
-import { HomeBar } from '../../teaching/page-menu/HomeBar';
 
 export default function PracticePage(): ReactElement {
   const lang = useOrreryState(({ view }) => view.lang);
   const shown = useOrreryState(({ place }) => (place.page === 'labs' ? LABS_PAGE : LEVELS_PAGE));
   return (
     <div className="page home contents practice">
-      <HomeBar />
+      <Header />
       <Notice />
       <main id="stage" tabIndex={-1}>
         <div className="contents-head">

@@ -1,34 +1,25 @@
 /** Shows the site's header with the run's title, cluster and menu. */
 
-import '../../../styles/home.css';
-import '../../../styles/homeBreakpoints.css';
 import type { ReactElement } from 'react';
-import { Dropdown } from '../../../components/Dropdown';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { useTranslate } from '../../../hooks/useTexts';
-import { getOtherLang } from '../../../i18n/text';
 import { BUILDER_PAGE } from '../../../store/appLocation';
 import { hasScenes } from '../../../store/lessonSteps';
 import { getSecondLang } from '../../../store/view';
-import { MenuPlaces } from '../../session/places/PlaceLinks';
 import { goToPreviousPage, isFoundRun } from '../../session/playback/lessonSteps';
 import { switchToLesson } from '../../session/playback/switchMode';
-import { ExitButton, Header, SettingsGroups, ViewButton } from '../../stage/Header';
-import { useWorkspaceTexts } from '../../stage/texts';
-import { HomeBar } from '../../teaching/page-menu/HomeBar';
+import { Header } from '../../stage/Header';
+import { SettingsGroups } from '../../stage/SettingsGroups';
 import { ClusterChip } from '../../tools/releases/ClusterChip';
 import { RunMenu } from './RunMenu';
 
 export function RunHeader(): ReactElement {
-  const texts = useWorkspaceTexts();
   const lang = useOrreryState(({ view }) => view.lang);
-  const nextLang = getOtherLang(lang);
   const titles = useOrreryState(({ run }) => run?.input.scenario.title);
   const otherLang = useOrreryState(({ view }) => getSecondLang(view, titles));
-  const isInTalk = useOrreryState(({ view }) => view.talk !== null);
   const isDraft = useOrreryState(
     ({ place, view }) =>
-      'route' in place && place.route.kind === 'custom' && view.built === view.source,
+      'route' in place && place.route.kind === 'custom' && view.built === view.source && !view.talk,
   );
   const title = titles ? (
     <>
@@ -40,33 +31,8 @@ export function RunHeader(): ReactElement {
       )}
     </>
   ) : null;
-  // All parts of a talk have one header, which has the talk's menu.
-  if (isInTalk)
-    return (
-      <Header title={title} more={<RunMenu />}>
-        <ClusterChip />
-        <ReturnButton />
-      </Header>
-    );
-  const menu = (
-    <>
-      <Dropdown className="header-more" label={texts.more} title={texts.more}>
-        <div className="menu-list menu-language">
-          <ViewButton lang={nextLang} changes={{ lang: nextLang }}>
-            {texts.otherLang}
-          </ViewButton>
-        </div>
-        <MenuPlaces />
-        <div className="menu-list">
-          <RunMenu />
-        </div>
-        <SettingsGroups hasRun />
-      </Dropdown>
-      <ExitButton />
-    </>
-  );
   return (
-    <HomeBar title={title} menu={menu}>
+    <Header title={title} more={<RunMenu />} settings={<SettingsGroups />}>
       <ClusterChip />
       <ReturnButton />
       {isDraft && (
@@ -75,7 +41,7 @@ export function RunHeader(): ReactElement {
           {BUILDER_PAGE.title[lang]}
         </a>
       )}
-    </HomeBar>
+    </Header>
   );
 }
 

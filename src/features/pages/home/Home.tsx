@@ -5,15 +5,12 @@ import '../../../styles/homeBreakpoints.css';
 import './homePage.css';
 import type { ComponentProps } from 'react';
 import { lazyComponent } from '../../../hooks/lazyModule';
-import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
+import { useOrreryState } from '../../../hooks/useOrrery';
 import { storageKey } from '../../../store/storage/keys';
 import { readStored } from '../../../store/storage/storage';
-import { changeView } from '../../../store/store';
-import { togglePresenting } from '../../../store/view';
 import { useCatalog } from '../../session/catalog/useCatalog';
 import { Notice } from '../../session/notices/Notice';
-import { useWorkspaceTexts } from '../../stage/texts';
-import { HomeBar } from '../../teaching/page-menu/HomeBar';
+import { Header } from '../../stage/Header';
 import { FirstHourLink } from './FirstHourLink';
 import { HomeStage } from './HomeStage';
 import { type HomeTab, PictureTabs } from './PictureTabs';
@@ -39,16 +36,14 @@ export function Home({ tab }: { readonly tab: HomeTab }) {
       data-busy={status === 'loading'}
       data-presenting={isPresenting || undefined}
     >
-      <HomeBar more={hasRun && <LiveMenu />}>
+      <Header more={hasRun && <LiveMenu />}>
         <p className="home-tagline">
           {renderResumeLink({ className: 'home-resume', children: translate('home.title') })}
         </p>
-      </HomeBar>
+      </Header>
       <div className="home-tabs-row">
         <PictureTabs current={tab} />
-        {isPresenting ? (
-          <ExitButton />
-        ) : (
+        {!isPresenting && (
           <nav aria-label={translate('home.learn')}>
             {renderResumeLink({
               className: 'home-hour',
@@ -61,20 +56,5 @@ export function Home({ tab }: { readonly tab: HomeTab }) {
       <Notice />
       {tab === 'stories' ? <StoryList /> : <HomeStage picture={tab} />}
     </div>
-  );
-}
-
-function ExitButton() {
-  const { store } = useOrrery();
-  const texts = useWorkspaceTexts();
-  return (
-    <button
-      type="button"
-      className="quiet"
-      title={texts.stopPresenting}
-      onClick={() => changeView(store, togglePresenting(store.getState().view))}
-    >
-      {texts.exit}
-    </button>
   );
 }

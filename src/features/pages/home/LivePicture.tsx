@@ -9,8 +9,9 @@ import { lazyComponent } from '../../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { OWN_APP } from '../../../scenario/own-app/ownAppName';
 import { offersFailures, WithFailures } from '../../activities/failures/WithFailures';
-import { TeachGroup, ViewButton } from '../../stage/Header';
+import { ViewButton } from '../../stage/Header';
 import { runCommand } from '../../stage/keyboardCommands';
+import { TeachGroup } from '../../stage/SettingsGroups';
 import { useWorkspaceTexts } from '../../stage/texts';
 import { Workspace } from '../../stage/Workspace';
 

@@ -15,7 +15,7 @@ import {
 } from '../../../store/appLocation';
 import { changeView } from '../../../store/store';
 import { Notice } from '../../session/notices/Notice';
-import { HomeBar } from '../../teaching/page-menu/HomeBar';
+import { Header } from '../../stage/Header';
 import { Door } from './Door';
 import { instructorTexts } from './instructorTexts';
 
@@ -29,7 +29,7 @@ export default function InstructorsPage() {
   }, []);
   return (
     <div className="page home contents instructors">
-      <HomeBar />
+      <Header />
       <Notice />
       <main id="stage" tabIndex={-1}>
         <div className="contents-head">

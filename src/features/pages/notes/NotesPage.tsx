@@ -16,7 +16,7 @@ import type { Lang } from '../../../i18n/text';
 import { showLinkNotice } from '../../../store/actions/navigation';
 import { isCanceled, logError } from '../../../store/logError';
 import { Notice } from '../../session/notices/Notice';
-import { HomeBar } from '../../teaching/page-menu/HomeBar';
+import { Header } from '../../stage/Header';
 import { Article } from './Article';
 import { InitialLoadContext, useIsInitialLoad } from './initialLoad';
 import { LiveSection } from './LiveSection';
@@ -52,7 +52,7 @@ export default function NotesPage(): ReactElement {
   useLightThemeInPrint();
   return (
     <div className="page home notes-page" data-busy={data === undefined && error === null}>
-      <HomeBar />
+      <Header />
       <Notice />
       <main id="stage" tabIndex={-1}>
         {error && (

@@ -14,8 +14,8 @@ import { changeView } from '../../../store/store';
 import type { View } from '../../../store/view';
 import { licenseTitles } from '../../session/licenses/useLicenses';
 import { offlineTexts } from '../../session/offline/offlineTexts';
+import { headerTexts } from '../../stage/headerTexts';
 import { workspaceTexts } from '../../stage/texts';
-import { pageMenuTexts } from '../../teaching/page-menu/texts';
 import { talkTexts } from '../../teaching/talk/talkTexts';
 import { releaseTexts } from '../../tools/releases/texts';
 import { shareTexts } from '../../tools/share/texts';
@@ -45,7 +45,7 @@ function readLabels<Tables extends Readonly<Record<Lang, unknown>>>(tables: Tabl
 }
 
 const app = readLabels({ en, ko });
-const menu = readLabels(pageMenuTexts);
+const menu = readLabels(headerTexts);
 const stage = readLabels(workspaceTexts);
 const share = readLabels(shareTexts);
 const bar = readLabels(timelineTexts);

@@ -11,7 +11,7 @@ import {
 } from '../../../store/appLocation';
 import { changeView } from '../../../store/store';
 import { REVIEW_LINK } from '../../session/saved-work/testHistory';
-import { pageMenuTexts } from '../../teaching/page-menu/texts';
+import { headerTexts } from '../../stage/headerTexts';
 import { notesTexts } from '../notes/notesTexts';
 import { getSectionLink, TERMS_SECTION } from '../notes/sectionLinks';
 import { reviewTexts } from '../review/reviewTexts';
@@ -77,7 +77,7 @@ export const FEATURE_ENTRIES: readonly PaletteEntry[] = [
   {
     id: 'feature/progress',
     group: 'commands',
-    title: { en: pageMenuTexts.en.progress, ko: pageMenuTexts.ko.progress },
+    title: { en: headerTexts.en.progress, ko: headerTexts.ko.progress },
     run: ({ store }) => changeView(store, { progressOpen: true }),
   },
 ];

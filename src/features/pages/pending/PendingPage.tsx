@@ -13,7 +13,7 @@ import { formatMegabytes, MAX_DUMP_BYTES } from '../../../sim/kube/config/inputL
 import { PENDING_PAGE } from '../../../store/appLocation';
 import { changeView } from '../../../store/store';
 import { Notice } from '../../session/notices/Notice';
-import { HomeBar } from '../../teaching/page-menu/HomeBar';
+import { Header } from '../../stage/Header';
 import { DumpFooter } from './DumpFooter';
 import { DumpView } from './DumpView';
 import { PasteView } from './PasteView';
@@ -43,7 +43,7 @@ export default function PendingPage() {
   }, [mode]);
   return (
     <div className="page home wp" data-shown={mode}>
-      <HomeBar title={PENDING_PAGE.title[lang]} />
+      <Header title={PENDING_PAGE.title[lang]} />
       <Notice />
       <main id="stage" tabIndex={-1} ref={main}>
         <div className="home-headline">

@@ -5,13 +5,13 @@ import './reviewPage.css';
 import { useOrreryState } from '../../../hooks/useOrrery';
 import { type Chapter, findChapter } from '../../session/catalog/lessonPath';
 import { Notice } from '../../session/notices/Notice';
-import { HomeBar } from '../../teaching/page-menu/HomeBar';
+import { Header } from '../../stage/Header';
 
 /** The header of a chapter's summary and of a self-test. */
 export function ReviewBar() {
   return (
     <>
-      <HomeBar />
+      <Header />
       <Notice />
     </>
   );

@@ -23,9 +23,9 @@ import { changeView } from '../../../store/store';
 import { canPickFolder } from '../../session/files/folderPicker';
 import { getLinkReach } from '../../session/links/sharedLink';
 import { Notice } from '../../session/notices/Notice';
+import { Header } from '../../stage/Header';
 import { isManifestText } from '../../tools/manifests/documents';
 import { addRunToSource } from '../../tools/share/runAsFile';
-import { HomeBar } from '../page-menu/HomeBar';
 import { useBuilderTexts } from './builderTexts';
 import { ClusterForm } from './ClusterForm';
 import { ClusterSketch } from './ClusterSketch';
@@ -67,7 +67,7 @@ export default function BuilderPage() {
   const hasLab = LAB_KEY_PATTERN.test(currentDraft.text);
   return (
     <div className="page home bd">
-      <HomeBar
+      <Header
         title={hasLab ? labels.writeLab : (hasLesson ? NEW_LESSON_PAGE : BUILDER_PAGE).title[lang]}
       />
       <Notice />
