@@ -5,7 +5,6 @@ import { renderTag } from '../../../viz/capture/boxToSvg';
 import { captureSvgContent, embedFonts } from '../../../viz/capture/domToSvg';
 import { escapeHtml } from '../../../viz/escapeHtml';
 import { findMatchingVariant } from '../../../worker/lessons/narration';
-import type { RealBlock } from '../../../worker/protocol/types';
 import { lessonTexts } from '../../activities/lesson/lessonTexts';
 import { getKeyframeTimes } from '../../activities/lesson/sceneStops';
 import { type BlockLabel, formatTerms, summaryTexts } from '../../activities/lesson/summaryTexts';
@@ -14,6 +13,7 @@ import { getStepPosition } from '../../session/playback/trackSegments';
 import { encodeQrPath } from '../../tools/share/QrCode';
 import looks from './handout.css?inline';
 import { countPages, PAGE_RULE } from './handoutPaper';
+import { chooseSavings, keepMarkedLines, type Savings } from './handoutSavings';
 import {
   type LessonScript,
   type ScriptQuestion,
@@ -48,23 +48,6 @@ const PICTURE_SIZES = {
 } as const;
 const PICTURE_PADDING = 24;
 
-/** Two sheets, printed on both sides. */
-const MAX_PAGES = 4;
-/** What a handout gives up, in this order, until it fits. */
-const SAVINGS = [
-  // A step keeps only its last picture.
-  'clausePictures',
-  // A command's output keeps the lines that the lesson marks.
-  'unmarkedLines',
-  // The answers follow the last step, instead of beginning a page.
-  'answersPage',
-  // Only questions end a page.
-  'experimentPages',
-  // "In a real cluster" keeps its commands.
-  'outputs',
-] as const;
-type Savings = ReadonlySet<(typeof SAVINGS)[number]>;
-
 interface HandoutPanel {
   /** The step number shown to the user. */
   readonly number: number;
@@ -97,11 +80,7 @@ export async function buildHandout(
     return finishHandout({ title, lang, markup, styles, charsByFont: new Map(charsByFont) });
   }
   // The key always counts, so that the students' copy has the same pictures as the instructor's.
-  const savings = new Set<(typeof SAVINGS)[number]>();
-  for (const saving of SAVINGS) {
-    if ((await countPages(compose(savings, true))) <= MAX_PAGES) break;
-    savings.add(saving);
-  }
+  const savings = await chooseSavings((tried) => countPages(compose(tried, true)));
   return compose(savings, hasKey);
 }
 
@@ -443,18 +422,17 @@ function renderReview(
   const renderBlocks = (label: BlockLabel) =>
     steps.flatMap(({ index, real }) =>
       real
-        .filter((block) => block.label === label)
+        .filter((block) => block.label === label && !savings.has('commands'))
         .map(({ heading, title, command, lines }) => {
           const shown = savings.has('outputs') && command ? [] : lines;
           const rows = (savings.has('unmarkedLines') ? keepMarkedLines(shown) : shown).map(
             (line) => (line.isMarked ? text('b', line.text) : escapeHtml(line.text)),
           );
+          const caption = [heading, title].filter(Boolean).join(' · ');
           return html(
             'div.real',
-            text(
-              'p',
-              [getStepPosition(scenario, index).number, heading, title].filter(Boolean).join(' · '),
-            ),
+            text('b', String(getStepPosition(scenario, index).number)),
+            caption && text('p', caption),
             html('pre', [...(command ? [text('b', `$ ${command}`)] : []), ...rows].join('\n')),
           );
         }),
@@ -477,21 +455,6 @@ function renderReview(
       claim ? [text('p', `“${claim}” ${labels.inFact} ${correction}`)] : [],
     ),
   ].join('');
-}
-
-/** Of an output without marks, so many lines stay. */
-const UNMARKED_LINE_COUNT = 3;
-
-/** Keeps the first line, which heads a table, and the marked lines. `…` stands for the others. */
-function keepMarkedLines(lines: RealBlock['lines']): RealBlock['lines'] {
-  const keptCount = lines.some(({ isMarked }) => isMarked) ? 1 : UNMARKED_LINE_COUNT;
-  const isKept = (index: number) => index < keptCount || lines[index]?.isMarked === true;
-  return lines.flatMap((line, i) => {
-    // A single line takes no more room than its `…`.
-    const isAlone = isKept(i - 1) && (isKept(i + 1) || i === lines.length - 1);
-    if (isKept(i) || isAlone) return line;
-    return isKept(i - 1) ? { ...line, text: '…' } : [];
-  });
 }
 
 /** A link too long for a QR code is also too long to type, so it is only clickable. */
