@@ -5,11 +5,16 @@ import { addTroubles } from './addTroubles';
 import { buildMapModel } from './buildMapModel';
 import { concealCauses, concealFloodSenders, concealMachines } from './concealCauses';
 import type { MapModel } from './mapModel';
+import { useDistinctTones } from './useDistinctTones';
 
 /** Builds each model from the one before, so that unchanged nodes are not laid out again. */
 export function useMapModel(objects: PanelProps['instant']['objects']): MapModel {
   const previous = useRef<MapModel>(undefined);
   const start = useOrrery().labRules?.start;
+  useDistinctTones(
+    objects,
+    useOrreryState(({ run }) => run?.input.scenario.id),
+  );
   previous.current = useMemo(
     () => buildMapModel(objects, previous.current, [], start),
     [objects, start],

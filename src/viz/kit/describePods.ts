@@ -76,14 +76,24 @@ function getToneOfName(workload: string): Tone {
  */
 export function assignWorkloadTones(workloads: readonly string[]): void {
   assignedTones.clear();
-  const unused = new Set<Tone>();
-  for (const workload of new Set(workloads)) {
-    if (unused.size === 0) for (const tone of WORKLOAD_TONES) unused.add(tone);
-    const own = getToneOfName(workload);
-    const [tone = own] = unused.has(own) ? [own] : unused;
-    unused.delete(tone);
-    assignedTones.set(workload, tone);
-  }
+  for (const workload of workloads) addWorkloadTone(workload);
+}
+
+/** Assigns a least used color, if possible the name's own. Returns false if the workload has one. */
+export function addWorkloadTone(workload: string): boolean {
+  if (assignedTones.has(workload)) return false;
+  const used = [...assignedTones.values()];
+  const countUses = (tone: Tone) => used.filter((other) => other === tone).length;
+  const tone = WORKLOAD_TONES.reduce(
+    (best, other) => (countUses(other) < countUses(best) ? other : best),
+    getToneOfName(workload),
+  );
+  assignedTones.set(workload, tone);
+  return true;
+}
+
+export function removeWorkloadTone(workload: string): void {
+  assignedTones.delete(workload);
 }
 
 export function getStoredPodState({ metadata, spec, status }: Pod, printedStatus = ''): PodState {
