@@ -64,7 +64,7 @@ export default function ManifestsDialog({ request }: { readonly request: Manifes
           {request.kind === 'file' && (
             <FileEditor file={request.file} saved={saved} onDone={close} />
           )}
-          {request.kind === 'export' && request.id !== undefined && isAtPresent && (
+          {request.kind === 'export' && isAtPresent && (
             <ObjectYaml
               id={request.id}
               onGoTo={(eventCount) => {
