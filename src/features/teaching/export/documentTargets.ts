@@ -4,16 +4,16 @@ import { lazyImport } from '../../../hooks/lazyModule';
 import type { Orrery } from '../../../hooks/useOrrery';
 import type { Lang } from '../../../i18n/text';
 import { ENGINE } from '../../../protocols/link/link';
-import { getQuestionHorizon, type State } from '../../../store/store';
+import type { State } from '../../../store/store';
 import { captureSvgImage } from '../../../viz/capture/domToSvg';
-import { formatObjectId } from '../../tools/sequence-diagram/followObject';
+import { findDiagramSubject, formatObjectId } from '../../tools/sequence-diagram/diagramSubject';
 import { followTexts } from '../../tools/sequence-diagram/followTexts';
 import type { ExportTarget } from './exportTargets';
+import { createOffscreenRenderer, type ExportJob } from './offscreen';
 import { exportTexts } from './texts';
 
 const loadGuideRecorder = lazyImport(() => import('../../activities/guides/recordGuide'));
-const loadMermaid = lazyImport(() => import('../../tools/sequence-diagram/formatMermaid'));
-const loadSequenceRows = lazyImport(() => import('../../tools/sequence-diagram/sequenceRows'));
+const loadSequenceFiles = lazyImport(() => import('../../tools/sequence-diagram/sequenceFiles'));
 
 /**
  * The state machines that the page draws, as JSON for XState. Two machines can have one id, so a
@@ -44,41 +44,19 @@ export function getStatechartTargets({ session }: Orrery, lang: Lang): ExportTar
   }));
 }
 
-/** The sequence diagram of the followed object, with the writes that the page shows. */
-export function getSequenceTargets({ store, session }: Orrery, lang: Lang): ExportTarget[] {
-  const id = store.getState().view.followed;
-  const sheet = document.querySelector<HTMLElement>('#root .follow-sheet');
-  if (!sheet?.querySelector('svg')) return [];
+/** The sequence diagram of the selected pod or workload, or of the one that a command has changed. */
+export function getSequenceTargets(orrery: Orrery, lang: Lang): ExportTarget[] {
+  const id = findDiagramSubject(orrery.store.getState());
+  if (id === undefined) return [];
   const title = followTexts[lang].title(formatObjectId(id));
-  const exportSvg = async (): Promise<string> => {
-    // The header sticks to the top of the window, and must be captured in its own place.
-    sheet.classList.add('is-captured');
-    try {
-      return (await captureSvgImage(sheet, title, title)).svg;
-    } finally {
-      sheet.classList.remove('is-captured');
-    }
-  };
-  const exportMermaid = async (): Promise<string> => {
-    const [{ formatMermaid }, { buildSequenceRows }] = await Promise.all([
-      loadMermaid(),
-      loadSequenceRows(),
-      session.waitUntilComputed(),
-    ]);
-    const state = store.getState();
-    const life = await session.query('objectLife', {
-      id,
-      until: getQuestionHorizon(state) ?? state.instant.end.at,
-      hasStatusWrites: document.querySelector('#root .follow header input:checked') !== null,
-    });
-    const pods = [...state.instant.objects.values()].flatMap((object) =>
-      object.kind === 'pod' ? object.name : [],
-    );
-    const remarks = [...sheet.querySelectorAll(':scope > p')].map((line) => line.textContent);
-    return formatMermaid(title, buildSequenceRows(life.steps, lang, pods), remarks);
-  };
-  const name = id.replaceAll('/', '-');
-  return [{ title, name, isTimeIndependent: true, files: { svg: exportSvg, mmd: exportMermaid } }];
+  const build = async () => (await loadSequenceFiles()).buildSequenceFiles(orrery, id, lang);
+  async function svg({ signal }: ExportJob): Promise<string> {
+    const { drawing } = await build();
+    const sheet = createOffscreenRenderer(signal, lang)(drawing);
+    return (await captureSvgImage(sheet, title, title)).svg;
+  }
+  const mmd = async () => (await build()).mermaid;
+  return [{ title, name: id.replaceAll('/', '-'), isTimeIndependent: true, files: { svg, mmd } }];
 }
 
 /** What each database's clients have sent and received up to the cursor, for `orrery check`. */
