@@ -1,4 +1,4 @@
-/** While a lab is presented to a class, its task is shown large, as a slide. */
+/** While a guide is presented to a class, its text is shown large, as a slide. */
 
 import { useEffect, useState } from 'react';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
@@ -7,7 +7,7 @@ import type { OpenedLab } from '../../session/saved-work/openLab';
 import type { TaskOverlay } from '../../stage/Dock';
 
 /**
- * In a presentation, a lab's task is a slide that covers the cluster diagram until a command runs.
+ * In a presentation, a guide's part is a slide that covers the cluster diagram until a command runs.
  * Returns the slide's state, or undefined if the task is shown beside the diagram as usual.
  */
 export function useSlide({ lab, scenario }: OpenedLab): TaskOverlay | undefined {
@@ -24,8 +24,9 @@ export function useSlide({ lab, scenario }: OpenedLab): TaskOverlay | undefined 
       }),
     [store],
   );
-  // A guided lab lists commands for the user to pick from, which must stay visible, so it has no
-  // slide. The scenario tells whether there is a diagram, so the layout stays when the run arrives.
-  const hasSlide = hasAudience && !lab.isGuided && scenario.cluster.kube !== null;
+  // A lab's task describes what the diagram shows, so the class needs both at once. The scenario
+  // tells whether there is a diagram, so the layout stays when the run arrives.
+  const isGuide = lab.parts !== undefined && !lab.isGuided;
+  const hasSlide = hasAudience && isGuide && scenario.cluster.kube !== null;
   return hasSlide ? { isOpen, onChange: setOpen } : undefined;
 }

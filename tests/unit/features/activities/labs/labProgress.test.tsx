@@ -27,10 +27,11 @@ test.each([
 const openLab = (lab, kube = {}) => partial<OpenedLab>({ lab, scenario: { cluster: { kube } } });
 
 test.each([
-  { presenting: 'dark', lab: {}, kube: {}, isSlide: true },
-  { presenting: 'dark', lab: { isGuided: true }, kube: {}, isSlide: false },
-  { presenting: 'dark', lab: {}, kube: null, isSlide: false },
-  { presenting: null, lab: {}, kube: {}, isSlide: false },
+  { presenting: 'dark', lab: { parts: [] }, kube: {}, isSlide: true },
+  { presenting: 'dark', lab: {}, kube: {}, isSlide: false },
+  { presenting: 'dark', lab: { parts: [], isGuided: true }, kube: {}, isSlide: false },
+  { presenting: 'dark', lab: { parts: [] }, kube: null, isSlide: false },
+  { presenting: null, lab: { parts: [] }, kube: {}, isSlide: false },
 ] as const)(
   'the task of $lab (kube: $kube, presenting: $presenting) is a slide: $isSlide',
   (row) => {
@@ -42,7 +43,7 @@ test.each([
 
 test('a new command closes the slide, but neither saved work nor turning a page does', () => {
   const store = createOrreryStore({ presenting: 'dark' });
-  const { read } = renderHook(useSlide, openLab({}), { store });
+  const { read } = renderHook(useSlide, openLab({ parts: [] }), { store });
   const isOpenAfter = (...names: ('kubectl' | 'openPart')[]) => {
     const actions = names.map((name) => ({ action: { do: name } }));
     act(() => store.setState(partial<State>({ run: { input: { actions } } })));
