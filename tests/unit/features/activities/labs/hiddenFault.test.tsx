@@ -5,7 +5,19 @@ import { getLabServices } from '../../../../../src/features/activities/labs/labR
 import { buildPaletteEntries } from '../../../../../src/features/pages/palette/paletteEntries';
 import { buildLink } from '../../../../../src/features/session/links/buildLink';
 import { createSession } from '../../../../../src/features/session/playback/session';
+import {
+  getGuideTargets,
+  getHistoryTargets,
+  getSequenceTargets,
+} from '../../../../../src/features/teaching/export/documentTargets';
+import ExportList from '../../../../../src/features/teaching/export/ExportList';
+import {
+  getClusterTargets,
+  getRunTargets,
+} from '../../../../../src/features/teaching/export/exportTargets';
 import { LabPage, type LabPlace } from '../../../../../src/features/teaching/lab-pages/LabPage';
+import { exportRunAsYaml } from '../../../../../src/features/tools/share/runAsFile';
+import type { Orrery } from '../../../../../src/hooks/useOrrery';
 import { showPage } from '../../../../../src/store/actions/navigation';
 import type { State } from '../../../../../src/store/store';
 import { InProcessPlayer } from '../../../../../src/worker/inProcessPlayer';
@@ -30,6 +42,35 @@ vi.mock('../../../../../src/features/stage/Workspace', () => ({ Workspace: () =>
 class IdleWorker extends EventTarget {
   postMessage(): void {}
   terminate(): void {}
+}
+
+/** Returns the text of each file that needs no layout, by its name. One that fails is ''. */
+async function exportFiles(orrery: Orrery): Promise<Record<string, string>> {
+  const { signal } = new AbortController();
+  const job = { signal, listSignal: signal, pixelRatio: 1, reportProgress() {} };
+  const targets = [
+    getClusterTargets,
+    getRunTargets,
+    getGuideTargets,
+    getHistoryTargets,
+    getSequenceTargets,
+  ]
+    .flatMap((getTargets) => getTargets(orrery, 'en'))
+    .filter(({ name }) => name !== 'verdicts');
+  const exporters = Object.fromEntries(
+    targets.flatMap(({ name, files }) =>
+      Object.entries(files).map(([extension, exporter]) => [`${name}.${extension}`, exporter]),
+    ),
+  );
+  exporters['scenario.yaml'] = () => exportRunAsYaml(orrery.store, orrery.library, true);
+  exporters['objects.yaml'] = async () =>
+    (await orrery.session.query('exportedObjects', { isPortable: false })).text;
+  const texts: Record<string, string> = {};
+  for (const [name, exporter] of Object.entries(exporters)) {
+    const file = await exporter(job).catch(() => '');
+    texts[name] = file instanceof Blob ? await file.text() : (file ?? '');
+  }
+  return texts;
 }
 
 test("an unsolved lab's cluster and setup are hidden from Share and search", async () => {
@@ -71,4 +112,19 @@ test("an unsolved lab's cluster and setup are hidden from Share and search", asy
     { route: source, view: { seed: 1 } },
     { route: source, view: { seed: 1, revision: 'current' } },
   ]);
+
+  // The lab's own services would give the fault away, so Share has only the page's.
+  const listLeaks = async (orrery: Orrery) =>
+    Object.entries(await exportFiles(orrery)).flatMap(([name, text]) =>
+      /readinessProbe|default\W+admin/.test(text) ? name : [],
+    );
+  expect(await listLeaks({ ...page, ...lab })).toEqual(
+    expect.arrayContaining(['objects.yaml', 'pods.csv', 'trace.jsonl']),
+  );
+  expect(await listLeaks(page)).toEqual([]);
+  // Pictures, videos, statecharts and handouts have no button either.
+  expect(buildPaletteEntries(state, []).filter(({ id }) => id.startsWith('save/'))).toEqual([]);
+  vi.stubGlobal('isSecureContext', true);
+  for (const isVideoOnly of [false, true])
+    expect(renderAlone(<ExportList {...{ isVideoOnly }} />, page).container.innerHTML).toBe('');
 });
