@@ -1,13 +1,16 @@
+// @vitest-environment happy-dom
 /** Among several apps, a pod keeps its app's name and has its own color. */
 
 import { afterEach, expect, test } from 'vitest';
 import { layoutPods } from '../../../../src/views/map/layoutPods';
+import { useDistinctTones } from '../../../../src/views/map/useDistinctTones';
 import { layoutSmallPods } from '../../../../src/views/scheduler/node-columns/smallPods';
 import { area } from '../../../../src/viz/geometry';
 import { assignWorkloadTones, getWorkloadTone } from '../../../../src/viz/kit/describePods';
 import type { PodItem } from '../../../../src/viz/kit/pod';
 import type { Mark } from '../../../../src/viz/marks';
 import { findMarkProblems } from '../../../support/geometry';
+import { renderHook } from '../../../support/renderAlone';
 
 const APPS = ['front', 'basket', 'recommendations', 'payments', 'mail'];
 const PODS = APPS.map(
@@ -59,4 +62,21 @@ test('assigned colors repeat only once the palette is used up, and can be taken 
     expect(new Set(half.map(getWorkloadTone)).size).toBe(6);
   assignWorkloadTones([]);
   expect(names.map(getWorkloadTone)).toEqual(byName);
+});
+
+test('of two apps whose names give one color, the older keeps it, until another run opens', () => {
+  const deployment = (name: string, year: string) =>
+    [name, { kind: 'workload', type: 'Deployment', id: name, name, createdAt: year }] as const;
+  const [db, shop] = [deployment('db', '2026'), deployment('shop', '2025')];
+  const getTones = () => ['shop', 'db'].map(getWorkloadTone);
+  expect(getTones()).toEqual(['w1', 'w1']);
+  const { update } = renderHook(({ apps, run }) => useDistinctTones(new Map(apps), run), {
+    apps: [db, shop],
+    run: 1,
+  });
+  expect(getTones()).toEqual(['w1', 'w0']);
+  update({ apps: [db], run: 1 });
+  expect(getWorkloadTone('db')).toBe('w0');
+  update({ apps: [db], run: 2 });
+  expect(getWorkloadTone('db')).toBe('w1');
 });
