@@ -1,6 +1,6 @@
 /** Handouts, pictures, tables and videos. */
 
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { ALL_FORMATS, BufferSource, EncodedPacketSink, Input } from 'mediabunny';
 import { FIGURES } from '../../src/scenario/format/figures';
@@ -33,6 +33,31 @@ async function downloadFile(page: Page, name: string | RegExp): Promise<Buffer> 
     page.getByRole('button', { name }).first().click(),
   ]);
   return readFileSync(await download.path());
+}
+
+/**
+ * A test cannot close the browser's print dialog, and newer Chromiums create no PDF while it is
+ * open.
+ */
+async function printHandout(page: Page): Promise<void> {
+  const printed = page.evaluate(
+    () =>
+      new Promise((resolve) => {
+        window.print = () => resolve(document.querySelector('#handout') !== null);
+      }),
+  );
+  await page.locator('[data-file="print"]').click();
+  expect(await printed).toBe(true);
+}
+
+/** On A4 and on Letter. */
+async function countPrintedPages(page: Page): Promise<number[]> {
+  const counts: number[] = [];
+  for (const format of ['A4', 'Letter']) {
+    const pdf = (await page.pdf({ format })).toString('latin1');
+    counts.push(pdf.match(/\/Type \/Page\b/g)?.length ?? 0);
+  }
+  return counts;
 }
 
 async function demux(webm: Buffer) {
@@ -113,7 +138,7 @@ test('a handout puts answers on the page after their questions, in print and as 
   const parts = file.split('<section>').map((item) => item.replace(/<svg.*?<\/svg>|<[^>]*>/gs, ''));
   expect(parts[1]).toMatch(/What will the client receive\?1.*2.*3Nothing, until it times out\s*$/);
   const labels = [...file.matchAll(/<figcaption><b>(\w+)/g)].map(([, label]) => label);
-  expect(labels.join(' ')).toBe('1 2 3a 3b 4a 4b 5 6a 6b 6c 6d 7');
+  expect(labels.join(' ')).toBe('1 2 3a 3b 4 5 6a 6b 7');
   const findPage = (phrase: string) => parts.findIndex((part) => part.includes(phrase));
   expect(
     ['The client receives no response', 'overwrite the uncommitted x=1'].map(findPage),
@@ -128,25 +153,22 @@ test('a handout puts answers on the page after their questions, in print and as 
   expect(answers).toContain('#/s/minority-leader?lang=en');
   expect(file).toContain('aria-label="They are a quorum');
 
-  // A test cannot close the browser's print dialog, and newer Chromiums create no PDF while it is
-  // open.
-  const printed = page.evaluate(
-    () =>
-      new Promise((resolve) => {
-        window.print = () => resolve(document.querySelector('#handout') !== null);
-      }),
-  );
-  await page.getByRole('button', { name: /: Print$/ }).click();
-  expect(await printed).toBe(true);
+  await printHandout(page);
   await expect(page.getByRole('dialog')).toContainText('print dialog');
-  // Letter is shorter: the second question and its stills get a page of their own there.
-  for (const [format, pages] of Object.entries({ A4: 5, Letter: 6 })) {
-    const pdf = (await page.pdf({ format })).toString('latin1');
-    expect(pdf.match(/\/Type \/Page\b/g), format).toHaveLength(pages);
-  }
+  expect(await countPrintedPages(page)).toEqual([4, 4]);
   await page.keyboard.press('Escape');
   await expect(page.locator('#handout, .offscreen')).toHaveCount(0);
 });
+
+for (const id of readdirSync('public/scenarios').map((file) => file.replace('.yaml', '')))
+  for (const lang of ['en', 'ko'])
+    test(`the handout of ${id} has at most four pages in ${lang}`, NIGHTLY, async ({ page }) => {
+      await open(page, `#/s/${id}?lang=${lang}`);
+      await page.locator('.header-more summary').click();
+      await page.getByRole('button', { name: /^(Handout|유인물)/ }).click();
+      await printHandout(page);
+      expect(Math.max(...(await countPrintedPages(page)))).toBeLessThanOrEqual(4);
+    });
 
 test('a handout poses an experiment, and solves it only among its answers', async ({ page }) => {
   await open(page, await linkToExperimentLesson('s=try-it&lang=en'));
@@ -258,7 +280,7 @@ for (const { name } of FIGURES.filter((figure) => findLessonWithFigure(figure.na
       await openExportList(page);
       await expectFourFiles(page);
       const file = (await downloadFile(page, /: HTML$/)).toString();
-      const stills = file.match(/<figure>.*?<\/figure>/gs) ?? [];
+      const stills = file.match(/<\/figcaption><svg.*?<\/figure>/gs) ?? [];
       expect(stills.length).toBeGreaterThanOrEqual(5);
       expect(stills.filter((still) => !still.includes('<text') || still.includes('NaN'))).toEqual(
         [],

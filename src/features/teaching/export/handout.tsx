@@ -12,7 +12,7 @@ import { isLocalUrl, MAX_QR_CHARS } from '../../session/links/sharedLink';
 import { getStepPosition } from '../../session/playback/trackSegments';
 import { encodeQrPath } from '../../tools/share/QrCode';
 import looks from './handout.css?inline';
-import { countPages, PAGE_RULE } from './handoutPaper';
+import { countPages, type Handout, PAGE_RULE } from './handoutPaper';
 import { chooseSavings, keepMarkedLines, type Savings } from './handoutSavings';
 import {
   type LessonScript,
@@ -22,21 +22,6 @@ import {
 } from './lessonSlides';
 import { createOffscreenRenderer, type ExportJob } from './offscreen';
 import { exportTexts } from './texts';
-
-/**
- * A printed lesson has one picture per clause; clauses that become true together share one. A page
- * ends with a question and the next opens with the run's answer; explanations are at the end.
- * The markup is a string, shared by printing and the HTML file, and all scenario text goes through
- * `escapeHtml`.
- */
-export interface Handout {
-  readonly title: string;
-  readonly lang: string;
-  readonly markup: string;
-  readonly styles: string;
-  /** The characters used, by font-family list. */
-  readonly charsByFont: Map<string, string>;
-}
 
 /**
  * Two pictures per row, or one beside its sentence. With the projector style, 18 px text prints at
@@ -97,7 +82,12 @@ function renderLesson(
 ): string {
   const { scenario, lang, steps, figure } = script;
   const labels = exportTexts[lang].handoutPage;
-  const panels = savings.has('clausePictures') ? clausePanels.map(keepLastPanel) : clausePanels;
+  const lastAsked = steps.findLastIndex(({ scriptQuestion, film }) => film && scriptQuestion);
+  const panels = clausePanels.map((stepPanels, index) => {
+    if (savings.has('closingPictures') && lastAsked >= 0 && index > lastAsked + 1)
+      return keepLastPanel(stepPanels).map((panel) => ({ ...panel, picture: '' }));
+    return savings.has('clausePictures') ? keepLastPanel(stepPanels) : stepPanels;
+  });
   const questions = steps.flatMap(({ scriptQuestion, film }) => (film && scriptQuestion) ?? []);
   const getQuestionTitle = (question: ScriptQuestion) =>
     labels.question(questions.indexOf(question) + 1);

@@ -1,6 +1,19 @@
 /** Puts a handout on paper: counts its pages, and opens the print dialog. */
 
-import type { Handout } from './handout';
+/**
+ * A printed lesson has one picture per clause; clauses that become true together share one. A page
+ * ends with a question and the next opens with the run's answer; explanations are at the end.
+ * The markup is a string, shared by printing and the HTML file, and all scenario text goes through
+ * `escapeHtml`.
+ */
+export interface Handout {
+  readonly title: string;
+  readonly lang: string;
+  readonly markup: string;
+  readonly styles: string;
+  /** The characters used, by font-family list. */
+  readonly charsByFont: Map<string, string>;
+}
 
 /** No paper size is set; the margins suit both A4 and Letter. */
 export const PAGE_RULE = '@page{margin:14mm 15mm}';

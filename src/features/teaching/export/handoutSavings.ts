@@ -19,6 +19,8 @@ const SAVINGS = [
   'outputs',
   // "In a real cluster" is left out.
   'commands',
+  // The steps after the last question's answer keep only their sentences.
+  'closingPictures',
 ] as const;
 
 type Saving = (typeof SAVINGS)[number];

@@ -18,9 +18,9 @@ import {
   buildAnswerKey,
   buildHandout,
   buildListHandout,
-  type Handout,
   toStandaloneHtml,
 } from '../export/handout';
+import type { Handout } from '../export/handoutPaper';
 import { buildLessonScript } from '../export/lessonSlides';
 import type { ExportJob } from '../export/offscreen';
 import { listHandoutEntries } from './handoutEntries';
