@@ -464,7 +464,7 @@ interface CheckTexts {
 export const checkTexts: Readonly<Record<Lang, CheckTexts>> = {
   en: {
     intro:
-      'A recorded history as JSON, such as one saved from a store above: operations with client, key, f, value, call, ret and outcome. A Jepsen history.edn of registers works too.',
+      'A recorded history as JSON, such as one saved from Share → Files: operations with client, key, f, value, call, ret and outcome. A Jepsen history.edn of registers works too.',
     choose: 'Choose a file',
     drop: 'or drop it here',
     budget: 'Budget for each key',

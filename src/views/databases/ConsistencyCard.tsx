@@ -105,7 +105,7 @@ function formatSetting(name: string, value: unknown, none: string): string {
 }
 
 // Loaded lazily because it pulls in the layout library.
-const StatechartFigure = lazyComponent(() => import('../charts/LiveChart'));
+const StatechartFigure = lazyComponent(() => import('../../viz/statechart/Statechart'));
 
 /**
  * Shows a consistency cluster actor's statechart, its state, its pending timers and its running

@@ -19,7 +19,6 @@ import { LettersTable } from './LettersTable';
 import { readConsistencyObjects } from './laneSummary';
 import { PacelcPlane, PlaneTable } from './PacelcPlane';
 import type { QuorumQuery } from './pbsEstimate';
-import { saveHistory } from './saveHistory';
 import { getPacelcClass } from './stores/figureCaptions';
 import { getStoreTone } from './stores/storeMarks';
 
@@ -29,7 +28,7 @@ const CheckHistory = lazyComponent(() => import('./CheckHistory'));
 const PbsExplorer = lazyComponent(() => import('./PbsExplorer'));
 
 export default function ConsistencyOverview() {
-  const { store, session, labRules } = useOrrery();
+  const { session, labRules } = useOrrery();
   const { lang, tableView, theme } = useOrreryState(({ view }) => view);
   const { lanes } = readConsistencyObjects(useOrreryState(({ instant }) => instant.objects));
   const { onSelect } = usePanelSelection();
@@ -41,12 +40,6 @@ export default function ConsistencyOverview() {
   // The plane would be empty until there has been a partition.
   const view = lanes.some(({ point }) => point.answered !== null) ? 'pacelc' : 'healthy';
   const props = { lanes, lang, texts, width, scale, tableView, onSelect };
-
-  function onSave(lane: string): void {
-    const { run, instant } = store.getState();
-    if (run !== null)
-      void saveHistory(session.query, { scenario: run.input.scenario.id, lane, at: instant.at });
-  }
 
   return (
     <article ref={ref} className="cap" data-figure="pacelc">
@@ -74,7 +67,7 @@ export default function ConsistencyOverview() {
       </Fold>
       <Fold title={texts.sections.linearizability}>
         {lanes.map((lane) => (
-          <LaneCheck key={lane.id} {...props} lane={lane} onSave={onSave} />
+          <LaneCheck key={lane.id} {...props} lane={lane} />
         ))}
       </Fold>
       <Fold title={texts.sections.check}>

@@ -12,7 +12,6 @@ import type { OverviewProps } from './PacelcPlane';
 interface LaneCheckProps extends OverviewProps {
   readonly lane: LaneView;
   readonly tableView: boolean;
-  readonly onSave: (lane: string) => void;
 }
 
 export function LaneCheck(props: LaneCheckProps) {
@@ -41,14 +40,6 @@ export function LaneCheck(props: LaneCheckProps) {
         />
       )}
       <p>{formatCheckCounts(lane, texts)}</p>
-      <button
-        type="button"
-        className="btn"
-        title={texts.saveTitle}
-        onClick={() => props.onSave(lane.name)}
-      >
-        {texts.save}
-      </button>
     </section>
   );
 }

@@ -58,8 +58,6 @@ const en = {
     'Here an addition rewrites the whole list from its own node’s copy, without a quorum read. The last list wins, even if it lacks items.',
   durability: (acknowledged: string, lost: string) =>
     `${lost} of ${acknowledged} acknowledged writes lost`,
-  save: 'Save this history',
-  saveTitle: 'What clients sent and received so far, as JSON for a checker',
   sections: {
     note: 'CAP and PACELC lessons',
     pbs: 'Quorums',
@@ -214,8 +212,6 @@ const ko: ConsistencyTexts = {
   listOverwritten:
     '여기서는 항목을 추가할 때 쿼럼 읽기 없이 자기 노드의 사본으로 목록 전체를 다시 써요. 빠진 항목이 있어도 마지막 목록이 이겨요.',
   durability: (acknowledged, lost) => `성공 응답을 받은 쓰기 ${acknowledged}개 중 ${lost}개 사라짐`,
-  save: '이 기록 저장',
-  saveTitle: '클라이언트가 지금까지 보내고 받은 내용, 검사기가 읽는 JSON',
   sections: {
     note: 'CAP와 PACELC 레슨',
     pbs: '쿼럼',
