@@ -17,7 +17,7 @@ test('a request sent from the panel shows why it is rejected, and succeeds with 
   await expect(answer).toHaveText('403 Forbidden');
   await panel.getByLabel('The same request with').selectOption('--authorization-mode=AlwaysAllow');
   await expect(verdicts).toHaveText(['403 Forbidden', '201 Created']);
-  await panel.locator('[data-entity="station-mutation"]').click();
+  await panel.locator('[data-entity="station-mutation"]').first().click();
   await expect(
     panel.getByRole('button', { name: /^ServiceAccount set .* serviceAccountName: default/ }),
   ).toBeVisible();

@@ -23,11 +23,11 @@ import { drawMarks } from '../../../viz/drawMarks';
 import type { Mark } from '../../../viz/marks';
 import { findRequestCaption } from '../../charts/folded/chartRequest';
 import { useOpenedCanvas } from '../../map/opened/useOpenedCanvas';
-import type { GatesContent } from './gatesMarks';
 import { hasBob, isRuleChanging } from './gatesModel';
 import { describeNarratedRequest } from './gatesRequest';
 import { gatesTexts } from './gatesTexts';
 import { layoutApiServerGates } from './layoutApiServerGates';
+import type { GatesContent } from './openedGatesMarks';
 import { useTracedRequest } from './useTracedRequest';
 
 export default function ApiServerGatesPanel(props: PanelProps): ReactElement {

@@ -8,18 +8,21 @@ import type { RequestTrace } from '../../../sim/cluster/inspection/apiserver/tra
 import { formatStatusCode, requestDetailsTexts } from '../request-details/requestDetailsTexts';
 import { gatesTexts } from './gatesTexts';
 
-export interface GatesRequest
-  extends Pick<RequestState, 'passed' | 'from' | 'refusal' | 'watchers'> {
+/** How far a request has come. */
+export interface Passage extends Pick<RequestState, 'passed' | 'from' | 'refusal'> {
+  /** A read goes around the last three gates. */
+  readonly isRead: boolean;
+  /** It was refused by no gate, but at the entrance, between two of them or by etcd. */
+  readonly isRefusedElsewhere: boolean;
+}
+
+export interface GatesRequest extends Passage, Pick<RequestState, 'watchers'> {
   readonly sender: string;
   readonly title: string;
   /** The sender as the server knows them, with a check mark once it does. */
   readonly stamp: string;
   /** What it has gained in mutating admission. */
   readonly gained: string;
-  /** A read goes around the last three gates. */
-  readonly isRead: boolean;
-  /** It was refused by no gate, but at the entrance, between two of them or by etcd. */
-  readonly isRefusedElsewhere: boolean;
 }
 
 /** The value of `passed` for a request that is stored or answered. */

@@ -1,169 +1,106 @@
-/**
- * Lays out the API server's picture: a request moves along a track to etcd, through five gates (the
- * stages from authentication to admission), each with one rule to switch. A wide picture has the
- * gates in columns, and a narrow one in rows.
- */
+/** Lays out the opened API server: the gates for one request, each with one rule to switch. */
 
 import { GATES } from '../../../actions/gateActions';
-import { API_STAGE_NAMES } from '../../../i18n/apiStages';
-import { getColumn, getRow } from '../../../viz/arrange';
+import { getColumn } from '../../../viz/arrange';
 import { type Area, area, clamp, getCenter, insetArea } from '../../../viz/geometry';
 import { createPersonMark } from '../../../viz/kit/flow';
 import { SWITCH_SIZE } from '../../../viz/kit/handle';
 import { createLabelMark } from '../../../viz/kit/label';
 import type { Mark } from '../../../viz/marks';
 import { splitRow, splitStack } from '../../../viz/stack';
-import { measureText, truncateEnd, wrapText } from '../../../viz/text';
+import { measureText } from '../../../viz/text';
+import { CONTROLS_HEIGHT, getFrameInsets, isWide } from '../../map/opened/frameInsets';
 import {
-  CONTROLS_HEIGHT,
-  getFrameInsets,
-  isWide,
-  STORE_ROW_HEIGHT,
-} from '../../map/opened/frameInsets';
-import {
-  type CompactGatesInput,
-  createBar,
-  createEntrance,
-  createExit,
-  createHeading,
-  createStore,
-  ENTRANCE_LABEL_WIDTH,
-  type GateState,
-  type GatesContent,
-  type GatesInput,
+  BAR_THICKNESS,
   LINE,
-  layoutNote,
-  layoutRefusal,
-  layoutRequest,
-  layoutRule,
-  layoutSender,
-  layoutTrack,
-  layoutWatchers,
+  MAX_REQUEST_HEIGHT,
+  placeColumns,
+  placeRows,
+  TITLE_HEIGHT,
   TRACK_WIDTH,
+} from './gatesGeometry';
+import {
+  createStore,
+  layoutSender,
+  layoutStoreBelow,
+  NARROW_STORE_WIDTH,
+  SENDER,
+  STORE,
+  wrapSender,
 } from './gatesMarks';
 import type { GatesRequest } from './gatesRequest';
 import { gatesTexts } from './gatesTexts';
+import { getGateState, layoutGates, toTraveler } from './layoutGates';
+import {
+  createEntrance,
+  ENTRANCE_LABEL_WIDTH,
+  type GatesContent,
+  type GatesInput,
+  layoutRefusal,
+  layoutRule,
+  layoutWatchers,
+} from './openedGatesMarks';
 
-type AnyGatesInput = GatesInput | CompactGatesInput;
-
-const BAR_THICKNESS = 7;
 const ENTRANCE = { width: ENTRANCE_LABEL_WIDTH + 18, height: 26 };
 const SENDER_ROW_HEIGHT = 25;
 const PERSON_WIDTH = 20;
 /** The pitch is the distance between two gates. Below this, a gate's row has one line of text. */
 const MIN_TWO_LINE_PITCH = 34;
-const TITLE_HEIGHT = 26;
-const SENDER = { x: 24, trackX: 38, nameOffset: 21 };
-const STORE = { width: 46, height: 50 };
-const MAX_REQUEST_HEIGHT = 52;
-const NAME_WIDTH = 120;
-const COMPACT_INSETS = { left: 62, right: 60 };
 
 export function layoutApiServerGates(input: GatesInput): Mark[] {
   return isWide(input.size) ? layoutColumns(input) : layoutRows(input);
 }
 
-/** Returns the marks, and the place of the server's frame around the gates. */
-export function layoutCompactGates(input: CompactGatesInput): { marks: Mark[]; frame: Area } {
-  const { width, height } = input.size;
-  const { left, right } = COMPACT_INSETS;
-  if (!input.isNarrow)
-    return { marks: layoutColumns(input), frame: area(left, 0, width - left - right, height) };
-  const size = { width, height: height - TITLE_HEIGHT };
-  return {
-    marks: layoutRows({ ...input, size }).map((mark) => ({ ...mark, y: mark.y + TITLE_HEIGHT })),
-    frame: area(0, 0, width, height - STORE_ROW_HEIGHT),
-  };
-}
-
-function getGateState({ request }: GatesContent, index: number): GateState {
-  if (request === undefined) return 'ahead';
-  if (index === request.passed && request.refusal !== '' && !request.isRefusedElsewhere)
-    return 'refused';
-  return index < request.passed && (!request.isRead || index < 2) ? 'open' : 'ahead';
-}
-
-/**
- * Returns the rows that the five columns share. `words` is the row for the rules, or for the
- * compact picture's notes.
- */
-function arrangeColumns(input: AnyGatesInput) {
-  const isCompact = 'notes' in input;
-  const { left, right, bottom } = isCompact
-    ? { ...COMPACT_INSETS, bottom: 0 }
-    : getFrameInsets('apiserver', input.size);
-  const [picture] = splitStack({ x: 0, y: 0, ...input.size }, [{}, bottom + 2]);
+function layoutColumns(input: GatesInput): Mark[] {
+  const { size, lang, request, progress } = input;
+  const { left, right, bottom } = getFrameInsets('apiserver', size);
+  const [picture] = splitStack({ x: 0, y: 0, ...size }, [{}, bottom + 2]);
   // The way to the first gate is longer, so that a request can wait there beside its sender.
-  const [, columns, , outside] = splitRow(picture, [left + (isCompact ? 6 : 14), {}, 6, right]);
+  const [, columns, , outside] = splitRow(picture, [left + 14, {}, 6, right]);
   const [title, , bars, switches, words] = splitStack(
     columns,
-    isCompact
-      ? ([TITLE_HEIGHT, 2 * LINE + 9, 50, 4, {}] as const)
-      : ([
-          { min: TITLE_HEIGHT - 6, max: TITLE_HEIGHT },
-          3 * LINE + 6,
-          { min: 84, max: 170 },
-          32,
-          { min: 2 * LINE, max: 4 * LINE, grow: 0.5 },
-        ] as const),
+    [
+      { min: TITLE_HEIGHT - 6, max: TITLE_HEIGHT },
+      3 * LINE + 6,
+      { min: 84, max: 170 },
+      32,
+      { min: 2 * LINE, max: 4 * LINE, grow: 0.5 },
+    ],
     { justify: 'center' },
   );
-  return { left, title, bars, switches, words, outside };
-}
-
-function layoutColumns(input: AnyGatesInput): Mark[] {
-  const { size, lang, request } = input;
-  const isCompact = 'notes' in input;
-  const { left, title, bars, switches, words, outside } = arrangeColumns(input);
   const pitch = bars.width / GATES.length;
   const { y } = getCenter(bars);
-  const getX = (index: number): number => bars.x + (index + 0.5) * pitch;
-  const storeOnTrack = { ...STORE, x: size.width - STORE.width - 2, y: y - STORE.height / 2 };
-  // A compact track has no room for both at its end, so etcd moves above a request that has reached
-  // it.
-  const store =
-    isCompact && isAtStore(request) ? { ...storeOnTrack, y: y - 68, height: 40 } : storeOnTrack;
-  const beforeFirstGate = isCompact ? pitch : getX(0) - SENDER.trackX + 6;
-  const requestSize = {
-    width: Math.min(pitch, beforeFirstGate) - BAR_THICKNESS - 8,
-    height: Math.min(MAX_REQUEST_HEIGHT, bars.height),
-  };
-  const half = requestSize.width / 2;
-  const stops = [
-    (isCompact ? 0 : SENDER.trackX) + half,
-    ...GATES.map((_, i) => Math.max(half, getX(i) - BAR_THICKNESS - half)),
-    isCompact ? size.width - half - 1 : Math.min(outside.x - 6, store.x - 3 - half),
-  ].map((x) => ({ x, y }));
-  const gates = GATES.flatMap((gate, i) => {
-    const x = getX(i);
-    const state = getGateState(input, i);
-    const names = wrapText(API_STAGE_NAMES[lang][gate], 12, pitch - 4, 'strong');
-    const lines = isCompact ? names : [...names, gatesTexts[lang].questions[gate]];
-    const cell = getColumn(words, i, GATES.length, 0);
-    const heading = { ...cell, y: bars.y - 6 - lines.length * LINE, height: lines.length * LINE };
-    // A refused gate shows the error in place of its question.
-    const shown = state === 'refused' ? names : lines;
-    const toggle = { x, y: getCenter(switches).y + 2 };
-    return [
-      createBar(gate, state, { ...bars, x: x - BAR_THICKNESS / 2, width: BAR_THICKNESS }),
-      createHeading(input, gate, state, shown, names.length, heading, 'middle'),
-      ...(isCompact
-        ? layoutNote(input, gate, state, insetArea(cell, 2, 0), 'middle')
-        : layoutRule(input, gate, toggle, insetArea(cell, 4, 0), 'middle')),
-    ];
+  const store = { ...STORE, x: size.width - STORE.width - 2, y: y - STORE.height / 2 };
+  const width = Math.min(pitch, bars.x + pitch / 2 - SENDER.trackX + 6) - BAR_THICKNESS - 8;
+  const geometry = placeColumns({
+    bars,
+    words,
+    road: [SENDER.trackX, store.x],
+    reach: [SENDER.trackX, Math.min(outside.x - 6 + width / 2, store.x - 3)],
+    requestSize: { width, height: Math.min(MAX_REQUEST_HEIGHT, bars.height) },
   });
-  const track = area(SENDER.trackX, y - TRACK_WIDTH / 2, store.x - SENDER.trackX, TRACK_WIDTH);
-  const entrance = { ...ENTRANCE, x: track.x, y: y - ENTRANCE.height / 2 };
+  const { roads, gates, requests } = layoutGates({
+    lang,
+    geometry,
+    travelers: [toTraveler(request, progress, geometry)],
+    // A refused gate shows the error in place of its question.
+    getStatus: (gate, state) => (state === 'refused' ? '' : gatesTexts[lang].questions[gate]),
+    layoutWords(gate, _, room) {
+      const toggle = { x: getCenter(room).x, y: getCenter(switches).y + 2 };
+      return layoutRule(input, gate, toggle, insetArea(room, 4, 0), 'middle');
+    },
+  });
+  const entrance = { ...ENTRANCE, x: SENDER.trackX, y: y - ENTRANCE.height / 2 };
   const turn = { x: getCenter(store).x, y: title.y + 12 };
   return [
-    ...layoutTrack(input, track, stops),
-    ...(isCompact ? [] : layoutWideEntrance(input, entrance, left)),
+    ...roads,
+    ...layoutWideEntrance(input, entrance, left),
     ...gates,
-    ...placeSender(input, y, isCompact ? left + 2 : left - 4),
-    createStore(input, store),
+    ...placeSender(input, y, left - 4),
+    createStore(lang, request, store),
     ...layoutWatchers(input, [{ ...turn, y: store.y - 4 }, turn, { ...turn, x: size.width / 2 }]),
-    ...layoutRequest(input, stops, requestSize),
-    ...(isCompact ? [] : placeRefusal(input, bars, title)),
+    ...requests,
+    ...placeRefusal(input, bars, title),
   ];
 }
 
@@ -195,7 +132,7 @@ function isAtEntrance(request: GatesRequest | undefined): boolean {
 function placeRefusal(input: GatesContent, bars: Area, title: Area): Mark[] {
   const index = input.request?.passed ?? 0;
   const getX = (i: number) => getCenter(getColumn(bars, i, GATES.length, 0)).x;
-  if (index >= GATES.length || getGateState(input, index) !== 'refused')
+  if (index >= GATES.length || getGateState(input.request, index) !== 'refused')
     return layoutRefusal(input, title, getX(index));
   const getEdge = (side: number) => {
     const neighbor = GATES[index + side];
@@ -205,107 +142,66 @@ function placeRefusal(input: GatesContent, bars: Area, title: Area): Mark[] {
   return layoutRefusal(input, area(getEdge(-1), 0, getEdge(1) - getEdge(-1), bars.y), getX(index));
 }
 
-/** Places the sender at the start of the track, or above it while a request waits there. */
-function placeSender(input: AnyGatesInput, trackY: number, width: number): Mark[] {
-  const { request } = input;
-  const isCompact = 'notes' in input;
-  const lines = (request?.sender ?? (isCompact ? '' : input.sender))
-    .split(' ')
-    .filter((word) => word !== '')
-    .slice(0, 2)
-    .map((word) => truncateEnd(word, 12, width));
-  const clearance = (MAX_REQUEST_HEIGHT + LINE) / 2 + 1;
-  if (isCompact && isAtEntrance(request)) {
-    const nameY = trackY - clearance - Math.max(0, lines.length - 1) * LINE;
-    return layoutSender(lines, { x: SENDER.x, y: nameY - SENDER.nameOffset }, nameY);
-  }
+/** A long name moves down, so that a request that waits beside the sender does not cover it. */
+function placeSender({ request, sender }: GatesInput, trackY: number, width: number): Mark[] {
+  const lines = wrapSender(request?.sender ?? sender, width);
   const isLong = lines.some((line) => SENDER.x + measureText(line, 12) / 2 > SENDER.trackX);
-  const nameY = trackY + (isLong && !isCompact ? clearance : SENDER.nameOffset);
-  return layoutSender(lines, { x: SENDER.x, y: trackY - 2 }, nameY);
+  const nameY = trackY + (isLong ? SENDER.clearance : SENDER.nameOffset);
+  return layoutSender('sender', lines, { x: SENDER.x, y: trackY - 2 }, nameY);
 }
 
-function isAtStore(request: GatesRequest | undefined): boolean {
-  return request !== undefined && request.passed >= GATES.length;
-}
-
-function layoutRows(input: AnyGatesInput): Mark[] {
-  const { size, lang, request } = input;
-  const texts = gatesTexts[lang];
-  const isCompact = 'notes' in input;
-  const controls = isCompact ? 0 : CONTROLS_HEIGHT;
-  const outside = isCompact
-    ? STORE_ROW_HEIGHT
-    : getFrameInsets('apiserver', size).bottom - controls;
+function layoutRows(input: GatesInput): Mark[] {
+  const { size, lang, request, progress } = input;
+  const outside = getFrameInsets('apiserver', size).bottom - CONTROLS_HEIGHT;
   // The frame's lower edge runs through the second track.
-  const [inside, , storeRow] = splitStack({ x: 0, y: 0, ...size }, [{}, 8, outside - 4, controls]);
-  const hasSenderRow =
-    !isCompact && inside.height >= SENDER_ROW_HEIGHT + GATES.length * MIN_TWO_LINE_PITCH;
+  const [inside, , storeRow] = splitStack({ x: 0, y: 0, ...size }, [
+    {},
+    8,
+    outside - 4,
+    CONTROLS_HEIGHT,
+  ]);
+  const hasSenderRow = inside.height >= SENDER_ROW_HEIGHT + GATES.length * MIN_TWO_LINE_PITCH;
   const [, rows] = splitStack(inside, [hasSenderRow ? SENDER_ROW_HEIGHT : 0, {}]);
   const pitch = rows.height / GATES.length;
-  const isLow = pitch < MIN_TWO_LINE_PITCH || isCompact;
-  const requestColumnWidth = isCompact ? 92 : clamp(size.width - (isLow ? 325 : 268), 70, 124);
-  const requestSize = {
-    width: requestColumnWidth - 8,
-    height: clamp(pitch - BAR_THICKNESS - (hasSenderRow ? 0 : 2), 17, MAX_REQUEST_HEIGHT),
-  };
+  const isLow = pitch < MIN_TWO_LINE_PITCH;
+  const trackWidth = clamp(size.width - (isLow ? 325 : 268), 70, 124);
   const storeY = getCenter(storeRow).y;
-  const stops = [
-    ...[0, ...GATES.keys()].map((i) => rows.y + (i + 0.5) * pitch - BAR_THICKNESS / 2),
-    storeY,
-  ].map((y) => ({ x: requestColumnWidth / 2 + 4, y }));
-  const [, names, notes] = splitRow(rows, [requestColumnWidth + 10, NAME_WIDTH, {}, 2], { gap: 2 });
-  const [switches, rules] = splitRow(notes, [SWITCH_SIZE.width, {}], { gap: 6 });
-  const gates = GATES.flatMap((gate, i) => {
-    const state = getGateState(input, i);
-    const y = rows.y + (i + 0.5) * pitch;
-    const status = state === 'refused' ? (request?.refusal ?? '') : texts.questions[gate];
-    const lines = [API_STAGE_NAMES[lang][gate], ...(isLow ? [] : [status])];
-    const getBox = ({ x, width }: Area, count: number) =>
-      area(x, y - (count * LINE) / 2, width, count * LINE);
-    const rule = getBox(rules, isLow ? 1 : 2);
-    const note = getRow(insetArea(notes, 1, 0), i, GATES.length, 0);
-    return [
-      createBar(
-        gate,
-        state,
-        area(
-          4,
-          rows.y + (i + 1) * pitch - BAR_THICKNESS + 1,
-          requestColumnWidth,
-          BAR_THICKNESS - 2,
-        ),
-      ),
-      createHeading(input, gate, state, lines, 1, getBox(names, lines.length), ''),
-      ...(isCompact
-        ? layoutNote(input, gate, state, note, '')
-        : layoutRule(input, gate, { x: getCenter(switches).x, y }, rule, '')),
-    ];
+  const geometry = placeRows({
+    rows,
+    trackWidth,
+    road: [(SENDER_ROW_HEIGHT - TRACK_WIDTH) / 2, storeY],
+    requestSize: {
+      width: trackWidth - 8,
+      height: clamp(pitch - BAR_THICKNESS - (hasSenderRow ? 0 : 2), 17, MAX_REQUEST_HEIGHT),
+    },
   });
-  const store = { ...insetArea(storeRow, 0, 0.5), x: names.x, width: 40 };
-  const top = isCompact ? 0 : (SENDER_ROW_HEIGHT - TRACK_WIDTH) / 2;
-  const track = area(requestColumnWidth / 2 + 4 - TRACK_WIDTH / 2, top, TRACK_WIDTH, storeY - top);
-  const watchers = layoutWatchers(input, [
-    { x: store.x + store.width + 2, y: storeY },
-    { x: store.x + store.width + 18, y: storeY },
-  ]);
+  const { roads, gates, requests } = layoutGates({
+    lang,
+    geometry,
+    travelers: [toTraveler(request, progress, geometry)],
+    getStatus(gate, state) {
+      if (isLow) return undefined;
+      return state === 'refused' ? request?.refusal : gatesTexts[lang].questions[gate];
+    },
+    layoutWords(gate, _, room) {
+      const [toggle, rule] = splitRow(room, [SWITCH_SIZE.width, {}], { gap: 6 });
+      const height = (isLow ? 1 : 2) * LINE;
+      const box = { ...rule, y: getCenter(rule).y - height / 2, height };
+      return layoutRule(input, gate, getCenter(toggle), box, '');
+    },
+  });
+  const road = geometry.tracks[0]?.road ?? rows;
+  const storeEnd = (geometry.gates[0]?.heading.x ?? 0) + NARROW_STORE_WIDTH;
   return [
-    ...layoutTrack(input, track, stops),
-    createExit(input, area(track.x, storeY - TRACK_WIDTH / 2, store.x - track.x, TRACK_WIDTH)),
+    ...roads,
     ...gates,
-    createStore(input, store),
-    ...watchers,
-    ...(isCompact
-      ? []
-      : hasSenderRow
-        ? layoutSenderRow(input, track)
-        : layoutLowEntrance(input, track, pitch)),
-    ...layoutRequest(
-      input,
-      stops,
-      isAtStore(request)
-        ? { ...requestSize, height: Math.min(requestSize.height, 22) }
-        : requestSize,
-    ),
+    ...layoutStoreBelow(lang, request, geometry, storeRow),
+    ...layoutWatchers(input, [
+      { x: storeEnd + 2, y: storeY },
+      { x: storeEnd + 18, y: storeY },
+    ]),
+    ...(hasSenderRow ? layoutSenderRow(input, road) : layoutLowEntrance(input, road, pitch)),
+    ...requests,
   ];
 }
 

@@ -1,6 +1,6 @@
 /**
- * The opened API server's gates as a lesson's figure. Under them are the flags and objects that the
- * step speaks of, and the evidence of one gate.
+ * The opened API server's gates as a lesson's figure, and in the server's details. Under them are
+ * the flags and objects that a step speaks of, and the evidence of one gate.
  */
 
 import { GATES } from '../../../actions/gateActions';
@@ -18,6 +18,7 @@ import { createNoteMark } from '../../../viz/kit/note';
 import { assignLayer, type Mark } from '../../../viz/marks';
 import { createOmissionsMark } from '../../../viz/omissions';
 import { createRequestBar, createResponseMark } from '../request-details/exchangeMarks';
+import { layoutStageList } from '../request-details/layoutStageList';
 import { requestDetailsTexts } from '../request-details/requestDetailsTexts';
 import {
   chooseStage,
@@ -28,13 +29,14 @@ import {
 } from '../request-details/stageEvidence';
 import { countPassedGates, describeTracedRequest, nameSender } from './gatesRequest';
 import { gatesTexts } from './gatesTexts';
-import { layoutCompactGates } from './layoutApiServerGates';
 import { layoutBindings } from './layoutBindings';
 import { layoutBrowser } from './layoutBrowser';
+import { layoutCompactGates } from './layoutCompactGates';
 import { getVisibleFlags, layoutFlags } from './layoutFlags';
 
 export interface GatesFigureInput extends Size {
-  readonly gate: GateView;
+  /** Null in the server's details, which show no flags or objects. */
+  readonly gate: GateView | null;
   readonly trace: RequestTrace | null;
   readonly show: ReadonlySet<string>;
   readonly lang: Lang;
@@ -43,13 +45,18 @@ export interface GatesFigureInput extends Size {
   /** While the request travels, the number of gates that it has passed, with a fraction. */
   readonly position?: number | undefined;
   readonly showsAllFields?: boolean;
+  /** Lists every stage beside the evidence, in place of the flags and objects. */
+  readonly showsAllStages?: boolean;
   /** The picture can scroll, so it may be higher than `height`. */
   readonly canGrow?: boolean;
 }
 
 const [BAR_HEIGHT, FLAG_PITCH, GAP] = [22, 40, 6];
-/** With a lesson's objects or evidence under it, and without. */
-const TRACK_HEIGHTS = { wide: [152, 200], narrow: [176, 320] } as const;
+/** A picture that scrolls has room for longer notes than one that shares its height with evidence. */
+const TRACK_HEIGHTS = {
+  wide: { shared: 152, scrolling: 170, alone: 200 },
+  narrow: { shared: 176, scrolling: 230, alone: 320 },
+};
 /** A narrow track gives up this much of its height before the picture's labels shrink. */
 const MAX_TRACK_CUT = 38;
 /** The room for the server's name, and for the response. */
@@ -74,17 +81,19 @@ function layoutWithTrack(
   input: GatesFigureInput,
   trackCut: number,
 ): Size & { readonly marks: Mark[] } {
-  const { gate, trace, lang, width, height } = input;
+  const { gate, trace, lang, width, height, canGrow } = input;
   const isNarrow = width < MIN_WIDE_INSIDE;
   const isAlone =
     trace === null &&
     !hasManyFlags(input) &&
     layoutContext(input, area(0, 0, width, height)).length === 0;
-  const trackHeight = TRACK_HEIGHTS[isNarrow ? 'narrow' : 'wide'][isAlone ? 1 : 0] - trackCut;
-  // A wide frame has the request's line beside its title.
-  const barHeight = trace !== null && isNarrow ? BAR_HEIGHT + 4 : 0;
+  const heights = TRACK_HEIGHTS[isNarrow ? 'narrow' : 'wide'];
+  const trackHeight = heights[isAlone ? 'alone' : canGrow ? 'scrolling' : 'shared'] - trackCut;
+  // A lesson's wide frame has the request's line beside its title.
+  const hasBarRow = isNarrow || canGrow;
+  const barHeight = trace !== null && hasBarRow ? BAR_HEIGHT + 4 : 0;
   const top = isAlone ? Math.max(0, height - trackHeight) / 2 : barHeight;
-  const bar = isNarrow
+  const bar = hasBarRow
     ? area(0, 0, width, BAR_HEIGHT)
     : area(BAR_INSETS.left, 4, width - BAR_INSETS.left - BAR_INSETS.right, BAR_HEIGHT);
   const underRoad = area(0, top + trackHeight + GAP, width, 0);
@@ -113,8 +122,9 @@ function layoutWithTrack(
 }
 
 /** A travelling request has no finding yet at the gate that it approaches, nor at later stages. */
-function listReachedStages({ trace, lang, position }: GatesFigureInput): StageFinding[] {
-  const steps = listStageFindings(trace, lang);
+function listReachedStages(input: GatesFigureInput): StageFinding[] {
+  const { trace, lang, position, showsAllStages } = input;
+  const steps = listStageFindings(trace, lang, showsAllStages);
   if (position === undefined) return steps;
   const next = GATES[Math.floor(position)];
   const count = steps.findIndex(({ stage }) => stage === next);
@@ -122,7 +132,7 @@ function listReachedStages({ trace, lang, position }: GatesFigureInput): StageFi
 }
 
 function layoutServer(
-  { gate, trace, lang, position }: GatesFigureInput,
+  { gate, trace, lang, position, selection, show, canGrow }: GatesFigureInput,
   steps: readonly StageFinding[],
   size: Size,
   explainsGates: boolean,
@@ -149,13 +159,23 @@ function layoutServer(
     isAnswered && trace.origin && trace.response
       ? marks.filter(({ key }) => key !== 'request')
       : marks;
+  // Where the viewer browses the evidence, its gate is marked.
+  const chosen = canGrow ? chooseStage(trace, steps, selection, show) : undefined;
+  const stations = drawn
+    .map(
+      (mark): Mark =>
+        mark.key === `gate/${chosen?.stage}`
+          ? { ...mark, body: { radius: 4, fill: 'tint' } }
+          : mark,
+    )
+    .map(toStation);
   return [
-    ...assignLayer('stations', [createServerFrame(gate, lang, frame), ...drawn.map(toStation)]),
+    ...assignLayer('stations', [createServerFrame(gate, lang, frame), ...stations]),
     ...(isAnswered ? [createResponseMark(trace, lang, corner)] : []),
   ];
 }
 
-/** A press on a gate, on etcd or on the request selects its evidence, as in the list of stages. */
+/** A press on a gate, on etcd or on the request selects its evidence. */
 function toStation(mark: Mark): Mark {
   const { target } = mark;
   if (!target) return mark;
@@ -163,7 +183,8 @@ function toStation(mark: Mark): Mark {
   return { ...mark, target: { ...target, entity } };
 }
 
-function createServerFrame({ id, state }: GateView, lang: Lang, box: Area): Mark {
+function createServerFrame(gate: GateView | null, lang: Lang, box: Area): Mark {
+  const { id = 'server', state = 'serving' } = gate ?? {};
   const name =
     state === 'serving' ? 'kube-apiserver' : `kube-apiserver: ${requestDetailsTexts[lang][state]}`;
   return createOpenedFrameMark(
@@ -182,7 +203,10 @@ function layoutBelow(
   const isNarrow = bounds.width < MIN_WIDE_INSIDE;
   const share = isNarrow || trace === null ? 1 : show.has('bindings') ? 0.58 : 0.4;
   const contextArea = { ...bounds, width: share * bounds.width };
-  const context = layoutContext(input, contextArea);
+  const context =
+    trace && input.showsAllStages
+      ? layoutStageList(trace, lang, { ...contextArea, height: Number.POSITIVE_INFINITY })
+      : layoutContext(input, contextArea);
   if (trace === null) return context;
   const x = isNarrow || context.length === 0 ? 0 : share * bounds.width + GAP;
   const y = isNarrow ? getBottom(context, bounds.y) : bounds.y;
@@ -254,10 +278,11 @@ function getBottom(marks: readonly Mark[], top: number): number {
 
 /** Many flags take the whole width, because their stack would shrink the picture. */
 function hasManyFlags({ show, gate, canGrow }: GatesFigureInput): boolean {
-  return !canGrow && getVisibleFlags(show, gate).length > MAX_STACKED_FLAGS;
+  return !canGrow && gate !== null && getVisibleFlags(show, gate).length > MAX_STACKED_FLAGS;
 }
 
 function layoutFlagRows({ gate, show, lang }: GatesFigureInput, at: Area, columns: number): Mark[] {
+  if (gate === null) return [];
   const height = Math.ceil(getVisibleFlags(show, gate).length / columns) * FLAG_PITCH - 4;
   return layoutFlags({ gate, show, texts: requestDetailsTexts[lang] }, { ...at, height }, columns);
 }
@@ -271,6 +296,7 @@ interface FoldedEvidence {
 /** Stacks a step's flags, bindings and stored objects. */
 function layoutContext(input: GatesFigureInput, bounds: Area, evidence?: FoldedEvidence): Mark[] {
   const { gate, show, lang, canGrow } = input;
+  if (gate === null) return [];
   const texts = requestDetailsTexts[lang];
   const marks: Mark[] = [];
   const getNext = (height: number): Area => ({ ...bounds, height, y: getBottom(marks, bounds.y) });
@@ -297,7 +323,8 @@ function layoutAllFlags(input: GatesFigureInput): Size & { readonly marks: Mark[
   const height = Math.min(354, input.height);
   const texts = requestDetailsTexts[lang];
   const columns = width < MIN_WIDE_INSIDE ? 1 : 2;
-  const flags = layoutFlags({ gate, show, texts }, area(8, 32, width - 16, height - 76), columns);
+  const room = area(8, 32, width - 16, height - 76);
+  const flags = gate ? layoutFlags({ gate, show, texts }, room, columns) : [];
   const source = [
     createLabelMark(
       { id: 'source', text: texts.manifest, style: 'quiet' },

@@ -20,8 +20,7 @@ import { ExplainedDrawing } from '../../../viz/ExplainedDrawing';
 import { fitScrollingCanvas } from '../../../viz/fluidCanvas';
 import { useLabelScale } from '../../../viz/useLabelScale';
 import { formatRunTime } from '../../../worker/lessons/narration';
-import { layoutGatesFigure } from '../gates/layoutGatesFigure';
-import { layoutStageList, type StageListInput } from './layoutStageList';
+import { type GatesFigureInput, layoutGatesFigure } from '../gates/layoutGatesFigure';
 import {
   describeMissingResponse,
   findDivergence,
@@ -222,7 +221,11 @@ const Pipeline = memo(function Pipeline(props: PipelineProps) {
 const MARGIN = { width: 12, height: 24 };
 const MIN_CANVAS_HEIGHT = 326;
 
-function RequestPicture(props: PipelineProps & StageListInput & { onExpand: () => void }) {
+interface PictureProps extends PipelineProps, Omit<GatesFigureInput, 'show'> {
+  readonly onExpand: () => void;
+}
+
+function RequestPicture(props: PictureProps) {
   const isCompared = useIsCompared();
   const { store } = useOrrery();
   const [space, box] = useSize<HTMLDivElement>();
@@ -231,13 +234,10 @@ function RequestPicture(props: PipelineProps & StageListInput & { onExpand: () =
   const { width, height } = box ?? props;
   const room = { width: width - MARGIN.width, height: height - MARGIN.height };
   const canvas = fitScrollingCanvas(room, props.labelScale, MIN_CANVAS_HEIGHT);
-  const { gate, layers = [] } = props;
+  const { layers = [] } = props;
   const input = { ...props, ...canvas, selection: stage ?? props.selection };
   const show = new Set(['stations', 'request', 'filled', ...layers]);
-  const marks =
-    gate === null || props.showsAllStages
-      ? layoutStageList(input)
-      : layoutGatesFigure({ ...input, gate, show, canGrow: true });
+  const marks = layoutGatesFigure({ ...input, show, canGrow: true });
   /** The server, a flag and the token file open the server's card, where they can be changed. */
   function onSelect(id: string | null): void {
     setClicked(id);

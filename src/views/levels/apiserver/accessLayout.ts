@@ -1,10 +1,10 @@
 /**
- * Draws the level in which the student does the API server's access control. A request moves along
- * a path (the "road") from its sender through authentication, authorization and admission (the
- * "gates") to etcd. The student drags each request to the gate that should reject it, or lets it
- * through. On a narrow canvas the path is vertical.
+ * Draws the level in which the student does the API server's access control. The student drags each
+ * request to the gate that should reject it, or lets it through to etcd.
  */
 
+import { GATES, type Gate } from '../../../actions/gateActions';
+import { API_STAGE_NAMES } from '../../../i18n/apiStages';
 import type {
   AccessBoard,
   AccessPicture,
@@ -12,42 +12,37 @@ import type {
   AnsweredRequest,
   ShownRequest,
 } from '../../../scenario/levels/roles/apiserver';
-import { getColumn, getRow } from '../../../viz/arrange';
-import { type Area, area, getCenter, type Point } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';
-import { createComponentMark } from '../../../viz/kit/component';
-import { createFlowMark, createPersonMark } from '../../../viz/kit/flow';
+import { createOpenedFrameMark } from '../../../viz/kit/component';
+import { getWorkloadTone } from '../../../viz/kit/describePods';
+import { createPersonMark } from '../../../viz/kit/flow';
+import { createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
-import { createMemberMark } from '../../../viz/kit/member';
+import { createMessageMark } from '../../../viz/kit/message';
 import { createPodMark } from '../../../viz/kit/pod';
-import { type Mark, markText } from '../../../viz/marks';
-import { truncateText } from '../../../viz/text';
-import { describePodName } from '../controller/podItems';
+import type { Mark } from '../../../viz/marks';
+import { createStore } from '../../apiserver/gates/gatesMarks';
+import { TRACK_END } from '../../apiserver/gates/gatesRequest';
+import { gatesTexts } from '../../apiserver/gates/gatesTexts';
+import { layoutGates, type Traveler } from '../../apiserver/gates/layoutGates';
 import { asMoveTarget, createMoveHandle } from '../moveHandles';
-import type { Board, LevelCanvas } from '../roleView';
-import { createHarmTag, createSentMessage, type Scene } from '../scene';
+import type { Board } from '../roleView';
+import { createHarmTag, type Scene } from '../scene';
+import { type AccessPlaces, arrangeAccess, POD_WIDTH } from './accessGeometry';
+import { findCorrectResult, layoutRules, listRules, PLAYED_GATES } from './accessRules';
 import { apiServerLevelTexts } from './apiServerTexts';
-import { layoutGate } from './gateLayout';
 
 export type AccessScene = Scene<AccessBoard | AdmissionBoard, AccessPicture>;
 
 const FIRST_ERROR_CODE = 400;
-const GAP = 6;
-const HEADER = 36;
-const REQUEST = { width: 108, height: 54, lineHeight: 16 };
-/** The stops of the road, in order. */
-const STOPS = { sender: 0, authentication: 1, authorization: 2, admission: 3, etcd: 4 };
-const GATES = [STOPS.authentication, STOPS.authorization, STOPS.admission];
-const WIDE = { senderWidth: 122, etcdWidth: 84, roadHeight: 110 };
-const BARRIER = { lifted: 12, shut: 100, thickness: 7 };
-
-interface Stop {
-  /** The sender, the gate or etcd. */
-  readonly bounds: Area;
-  /** Where a request stands at this stop. */
-  readonly road: Point;
-  readonly handle: Point;
-}
+/** Where a request can stand, by the number of gates that it has passed. */
+const STOPS = {
+  sender: -1,
+  authentication: GATES.indexOf('authentication'),
+  authorization: GATES.indexOf('authorization'),
+  admission: GATES.indexOf('admission'),
+  etcd: TRACK_END,
+};
 
 /** One request and how far it has come. `stop` is a value of `STOPS`. */
 interface Journey {
@@ -69,56 +64,37 @@ export function isServed({ code }: AnsweredRequest): boolean {
 export function layoutAccessScene(scene: AccessScene): Board {
   const { canvas, lang } = scene;
   const texts = apiServerLevelTexts[lang];
+  const places = arrangeAccess(canvas);
   const journey = findJourney(scene);
-  const you = { id: 'you', name: texts.you, label: texts.youSeeLabel };
-  const start = placeStop(canvas, STOPS.sender).road;
-  // A road that runs down starts below the card's title.
-  const top = canvas.isNarrow ? placeCard(canvas).y + HEADER - GAP : start.y;
-  const road = [{ x: start.x, y: top }, placeStop(canvas, STOPS.etcd).road];
+  const traveler = journey ? toTraveler(scene, journey) : undefined;
+  const { roads, gates, requests } = layoutGates({
+    lang,
+    geometry: places.geometry,
+    travelers: [traveler],
+    // A gate's question gives way to the correct result once the request is answered.
+    getStatus(gate) {
+      if (!PLAYED_GATES.includes(gate)) return canvas.isNarrow ? undefined : '';
+      const result = findCorrectResult(gate, journey?.answer, texts);
+      return result?.text ?? gatesTexts[lang].questions[gate];
+    },
+    layoutWords: (gate, _, room) =>
+      journey
+        ? layoutRules(gate, listRules(gate, journey.request, texts), room, canvas.isNarrow)
+        : [],
+  });
+  const you = { id: 'you', name: texts.you, label: texts.youSeeLabel, tone: 'apiserver' } as const;
   const marks = [
-    createComponentMark({ ...you, tone: 'apiserver', state: 'open' }, placeCard(canvas)),
-    createFlowMark({ id: 'road', routes: [road], tone: 'muted', width: 14 }),
-    ...GATES.flatMap((gate) => layoutGateOnRoad(scene, journey, gate)),
-    ...layoutEtcd(scene),
+    createOpenedFrameMark(you, places.frame),
+    ...PLAYED_GATES.flatMap((gate) => layoutZone(scene, places, gate, journey)),
+    ...roads,
+    ...gates,
+    withMoveTo(scene, STOPS.etcd, createStore(lang, traveler?.passage, places.store)),
+    ...layoutStoredPods(scene, places),
+    ...requests,
+    ...(journey ? layoutSender(scene, places, journey) : []),
+    ...layoutMoves(scene, places),
   ];
-  if (journey === null) return { marks };
-  const request = layoutRequest(scene, journey);
-  return {
-    marks: [...marks, request, ...layoutSender(scene, journey), ...layoutMoves(scene)],
-    ...(scene.turn !== null && { draggedKey: request.key }),
-  };
-}
-
-function placeCard({ width, height, isNarrow }: LevelCanvas): Area {
-  const end = REQUEST.height + 2;
-  if (isNarrow) return area(0, end, width, height - 2 * end);
-  return area(WIDE.senderWidth, 0, width - WIDE.senderWidth - WIDE.etcdWidth, height);
-}
-
-function placeStop(canvas: LevelCanvas, stop: number): Stop {
-  const { width, height } = canvas;
-  const card = placeCard(canvas);
-  if (canvas.isNarrow) {
-    const left = REQUEST.width + GAP;
-    const gates = area(left, card.y + HEADER - 2, width - left - GAP / 2, card.height - HEADER - 2);
-    const end = {
-      ...gates,
-      y: stop === STOPS.sender ? 0 : height - REQUEST.height,
-      height: REQUEST.height,
-    };
-    const bounds = GATES.includes(stop) ? getRow(gates, stop - 1, GATES.length, GAP / 2) : end;
-    const { y } = getCenter(bounds);
-    return { bounds, road: { x: left / 2, y }, handle: { x: width - 34, y: y - 10 } };
-  }
-  const gates = area(card.x + GAP, HEADER, card.width - 2 * GAP, height - HEADER - WIDE.roadHeight);
-  const end =
-    stop === STOPS.sender
-      ? { ...gates, x: 0, width: card.x }
-      : { ...gates, x: width - WIDE.etcdWidth, width: WIDE.etcdWidth };
-  const bounds = GATES.includes(stop) ? getColumn(gates, stop - 1, GATES.length, GAP) : end;
-  const { x } = getCenter(bounds);
-  const y = height - WIDE.roadHeight / 2;
-  return { bounds, road: { x: Math.min(x, width - REQUEST.width / 2), y }, handle: { x, y } };
+  return { marks, ...(scene.turn && traveler && { draggedKey: traveler.sheet.id }) };
 }
 
 /** Returns the stop to which a move takes a request. Reads skip admission. */
@@ -150,63 +126,47 @@ function findJourney({ moves, turn, picture, isVeiled }: AccessScene): Journey |
   return mishandled ?? journeys.at(-1) ?? null;
 }
 
-function layoutRequest({ canvas, lang }: AccessScene, { request, stop, number }: Journey): Mark {
-  const texts = apiServerLevelTexts[lang];
+function toTraveler({ lang }: AccessScene, { request, stop, number, answer }: Journey): Traveler {
   const { token, action, name, isPrivileged } = request;
+  const refusal = answer && !isServed(answer) ? String(answer.code) : '';
+  const isRead = action.startsWith('get');
   const lines = [
-    texts.token(token),
     action,
     isPrivileged === undefined ? name : `privileged: ${isPrivileged}`,
+    apiServerLevelTexts[lang].token(token),
   ];
-  const { width, height, lineHeight } = REQUEST;
-  const { x, y } = placeStop(canvas, stop).road;
-  const item = {
-    id: `request/${number}`,
-    label: `${action} ${name}. Authorization: Bearer ${token}`,
-  };
-  const box = createBoxMark(
-    { ...item, variant: 'solid', tone: 'ink' },
-    area(x - width / 2, y - height / 2, width, height),
-  );
   return {
-    ...box,
-    texts: lines.map((line, i) => {
-      const text = truncateText(line, 12, width - GAP, 'strong');
-      return markText(
-        text,
-        width / 2,
-        height / 2 + (i - 1) * lineHeight,
-        12,
-        'middle strong inverse',
-      );
-    }),
+    passage: { passed: stop, from: stop, refusal, isRead, isRefusedElsewhere: false },
+    progress: 1,
+    sheet: {
+      id: `request/${number}`,
+      label: `${action} ${name}. Authorization: Bearer ${token}`,
+      lines,
+      tone: refusal === '' ? 'apiserver' : 'fail',
+    },
   };
 }
 
-/** A gate and its barrier, which lifts for a request that passes. */
-function layoutGateOnRoad(scene: AccessScene, journey: Journey | null, stop: number): Mark[] {
-  const { canvas, lang } = scene;
-  const { bounds, road } = placeStop(canvas, stop);
-  const gate = {
-    index: GATES.indexOf(stop),
-    bounds,
-    request: journey?.request,
-    answer: journey?.answer,
-  };
-  const [outline, ...inside] = layoutGate(gate, canvas.isNarrow, apiServerLevelTexts[lang]);
-  const hasRejected = journey?.answer !== undefined && journey.stop === stop;
-  const isSkipped = stop === STOPS.admission && journey?.request.action.startsWith('get');
-  const isLifted = isSkipped || (journey !== null && journey.stop > stop);
-  const length = isLifted ? BARRIER.lifted : BARRIER.shut;
-  const barrier = canvas.isNarrow
-    ? area(bounds.x - length, bounds.y + bounds.height - 3, length, BARRIER.thickness)
-    : area(road.x + REQUEST.width / 2 + 2, bounds.y + bounds.height, BARRIER.thickness, length);
-  const tone = hasRejected ? 'fail' : 'apiserver';
-  return [
-    withMoveTo(scene, stop, outline),
-    ...inside,
-    createBoxMark({ id: `barrier/${stop}`, variant: 'solid', tone }, barrier),
-  ];
+/** A gate's background takes a dropped request, and is red if the student went against its rules. */
+function layoutZone(
+  scene: AccessScene,
+  { zones }: AccessPlaces,
+  gate: Gate,
+  journey: Journey | null,
+): Mark[] {
+  const texts = apiServerLevelTexts[scene.lang];
+  const stop = GATES.indexOf(gate);
+  const zone = zones[stop];
+  if (zone === undefined || journey === null) return [];
+  const rules = listRules(gate, journey.request, texts).map((rule) => rule.join(': '));
+  const label = [API_STAGE_NAMES[scene.lang][gate], ...rules].join('. ');
+  if (findCorrectResult(gate, journey.answer, texts)?.isMishandled)
+    return [
+      createBoxMark({ id: `harm/gate/${gate}`, label, variant: 'tinted', tone: 'fail' }, zone),
+    ];
+  const item = { id: `zone/${gate}`, label };
+  const background = createKitMark('frame', item, 'apiserver', zone, { body: { radius: 6 } });
+  return [withMoveTo(scene, stop, background)];
 }
 
 function withMoveTo({ turn }: AccessScene, stop: number, mark: Mark): Mark {
@@ -214,45 +174,38 @@ function withMoveTo({ turn }: AccessScene, stop: number, mark: Mark): Mark {
   return option === undefined ? mark : asMoveTarget(mark, option);
 }
 
-function layoutEtcd(scene: AccessScene): Mark[] {
-  const { canvas, picture, lang } = scene;
-  const { bounds } = placeStop(canvas, STOPS.etcd);
-  const cylinder = canvas.isNarrow
-    ? area(bounds.x + GAP, bounds.y + 4, 46, 48)
-    : area(getCenter(bounds).x - 28, bounds.y + bounds.height - 44, 56, 60);
-  const etcd = {
-    id: 'etcd',
-    name: 'etcd',
-    label: apiServerLevelTexts[lang].etcdLabel,
-    role: 'follower',
-  } as const;
-  const storedPods = picture.requests.filter(
-    (request) => request.isPrivileged !== undefined && isServed(request),
-  );
-  const pods = storedPods.map((pod, i) => {
-    const at = canvas.isNarrow
-      ? { x: cylinder.x + 52, y: bounds.y + 3 + 26 * i }
-      : { x: bounds.x + GAP, y: cylinder.y - 30 * (i + 1) };
-    const item = { ...describePodName(pod.name), id: `pod/${pod.name}`, label: `Pod ${pod.name}` };
-    return createPodMark({ ...item, state: isMishandled(pod) ? 'failing' : 'pending' }, at, {
-      width: 74,
+function layoutStoredPods({ picture }: AccessScene, places: AccessPlaces): Mark[] {
+  return picture.requests
+    .filter((request) => request.isPrivileged !== undefined && isServed(request))
+    .map((pod, i) => {
+      const { name } = pod;
+      const item = {
+        id: `pod/${name}`,
+        workload: name,
+        suffix: '',
+        label: `Pod ${name}`,
+        tone: getWorkloadTone(name),
+      };
+      const state = isMishandled(pod) ? 'failing' : 'pending';
+      return createPodMark({ ...item, state }, places.getPodCorner(i), { width: POD_WIDTH });
     });
-  });
-  return [withMoveTo(scene, STOPS.etcd, createMemberMark(etcd, cylinder, 13)), ...pods];
 }
 
 /** The sender has no name until the request is answered. */
-function layoutSender({ canvas, lang }: AccessScene, { answer, stop, number }: Journey): Mark[] {
+function layoutSender(
+  { canvas, lang }: AccessScene,
+  places: AccessPlaces,
+  { answer, stop, number }: Journey,
+): Mark[] {
   const texts = apiServerLevelTexts[lang];
-  const { bounds, road } = placeStop(canvas, STOPS.sender);
+  const { sender: at, geometry } = places;
   const isWrong = answer !== undefined && isMishandled(answer);
   const name = answer ? answer.user || texts.stranger : texts.visitor(number);
-  const at = canvas.isNarrow ? { x: bounds.x + 46, y: 15 } : { x: road.x, y: road.y - 68 };
   const marks = [
     createPersonMark({ id: `sender/${number}`, label: name }, isWrong ? 'fail' : 'ink', at),
     createLabelMark(
-      { id: `name/${name}`, text: name, style: 'middle strong' },
-      { x: at.x, y: at.y + 24 },
+      { id: `name/${name}`, text: name, style: canvas.isNarrow ? 'strong' : 'middle strong' },
+      canvas.isNarrow ? { x: at.x + 14, y: at.y } : { x: at.x, y: at.y + 24 },
       13,
     ),
   ];
@@ -261,17 +214,14 @@ function layoutSender({ canvas, lang }: AccessScene, { answer, stop, number }: J
   const response = isServed(answer)
     ? ({ kind: 'response', text: answer.secret ? `“${answer.secret}”` : label } as const)
     : ({ kind: 'rejected', text: String(answer.code) } as const);
-  marks.push(
-    createSentMessage(
-      { ...response, id: `response/${number}`, label, tone: 'apiserver' },
-      placeStop(canvas, stop).road,
-      road,
-    ),
-  );
-  const tagAt = canvas.isNarrow ? { x: at.x + 100, y: road.y } : { x: at.x, y: at.y - 30 };
-  return isWrong
-    ? [...marks, createHarmTag('sender', texts.harms[classifyHarm(answer)], tagAt)]
-    : marks;
+  const stops = geometry.tracks[0]?.stops ?? [];
+  const origin = stops[stop + 1] ?? stops.at(-1) ?? at;
+  const message = { ...response, id: `response/${number}`, label, tone: 'apiserver' } as const;
+  return [
+    ...marks,
+    { ...createMessageMark(message, { ...places.response, direction: { x: -1, y: 0 } }), origin },
+    ...(isWrong ? [createHarmTag('sender', texts.harms[classifyHarm(answer)], places.harm)] : []),
+  ];
 }
 
 function classifyHarm(answer: AnsweredRequest): 'leak' | 'takeover' | 'wrongGate' | 'lockedOut' {
@@ -279,22 +229,18 @@ function classifyHarm(answer: AnsweredRequest): 'leak' | 'takeover' | 'wrongGate
   return answer.isAllowed ? 'lockedOut' : 'wrongGate';
 }
 
-function layoutMoves({ turn, canvas, lang }: AccessScene): Mark[] {
+function layoutMoves({ turn, canvas, lang }: AccessScene, { handles }: AccessPlaces): Mark[] {
   if (turn === null) return [];
   const texts = apiServerLevelTexts[lang];
-  return turn.options.map((option) => {
+  return turn.options.flatMap((option) => {
     const destination = getDestination(option, turn.known);
-    const { handle } = placeStop(canvas, destination);
+    const center = handles[Math.min(destination, GATES.length)];
     const isStop = option !== 'pass' && option !== 'admit';
     const stopText = canvas.isNarrow ? texts.stop : texts.stopHere;
     const passText = destination === STOPS.etcd ? texts.letIn : texts.passOn;
     const look = isStop
       ? ({ icon: 'cross', text: stopText } as const)
       : ({ icon: 'check', text: passText } as const);
-    // A request that awaits admission stands on that gate's place on the road.
-    const isCovered = option === 'deny' && !canvas.isNarrow;
-    if (!isCovered) return createMoveHandle(turn, { ...look, option }, handle);
-    const inGate = { x: handle.x - 22, y: handle.y - 82 };
-    return createMoveHandle(turn, { ...look, option, text: texts.stop, side: 'right' }, inGate);
+    return center ? createMoveHandle(turn, { ...look, option }, center) : [];
   });
 }

@@ -24,8 +24,6 @@ const en = {
     `You chose “${yours}”, and kube-apiserver “${theirs}”.`,
   results: (code: number) => `${code} ${STATUS_NAMES[code] ?? ''}`.trim(),
 
-  stages: ['Authentication', 'Authorization', 'Admission'],
-  stageQuestions: ['Who is it?', 'May they?', 'What is in it?'],
   allowedFindings: (user: string) => [`It is ${user}`, `${user} may`, 'It is allowed'],
   deniedFindings: (user: string) => ['No such token', `${user} may not`, 'It is banned'],
   userInGroups: (user: string, groups: string) => `${user}, in ${groups}`,
@@ -103,8 +101,6 @@ const ko: ApiServerLevelTexts = {
   differs: (yours, theirs) => `내 선택: “${yours}”. kube-apiserver의 선택: “${theirs}”.`,
   results: en.results,
 
-  stages: ['인증', '인가', '어드미션'],
-  stageQuestions: ['누구인가요?', '권한이 있나요?', '내용은 어떤가요?'],
   allowedFindings: (user) => [`${user} 확인됨`, `${user}: 권한 있음`, '허용되는 내용'],
   deniedFindings: (user) => ['없는 토큰', `${user}: 권한 없음`, '금지된 내용'],
   userInGroups: (user, groups) => `${user}, ${groups} 그룹`,

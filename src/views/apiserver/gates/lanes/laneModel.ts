@@ -27,13 +27,12 @@ export interface Lane {
   readonly name: string;
   /** The pod's ID, which also gives its name the same color in the lesson's text. */
   readonly entity: string;
-  /** The sender, and then the fields that matter. */
-  readonly lines: readonly string[];
+  readonly sender: string;
+  /** The fields that matter, with what mutating admission has added so far. */
+  readonly fields: readonly string[];
   /** The number of gates passed, with a fraction while the pod moves. */
   readonly position: number;
   readonly state: 'traveling' | 'rejected' | 'stored';
-  /** What mutating admission has added so far, or ''. */
-  readonly mutationText: string;
   /** The pod's CPU limit once it has reached the ResourceQuota check, and 0 before that. */
   readonly quotaUsage: number;
   readonly message: string;
@@ -45,7 +44,6 @@ export interface Lane {
 export interface LaneModel {
   readonly lanes: readonly Lane[];
   readonly rules: Readonly<Partial<Record<Gate, string>>>;
-  readonly quota: number | null;
   /** An older pod that counts against the quota on pods, or how many there are; '' = none. */
   readonly resident: string;
 }
@@ -71,7 +69,7 @@ interface LaneSource {
 
 /** As `share` goes from 0 to 1, the pods travel one after the other, in the order of sending. */
 export function buildLaneModel(source: LaneSource, share: number): LaneModel {
-  const { batch, policy } = source.gate;
+  const { batch } = source.gate;
   const lanes: Lane[] = [];
   for (const [i, trace] of batch.entries())
     lanes.push(buildLane(source, trace, clamp(share * batch.length - i, 0, 1), lanes));
@@ -79,8 +77,7 @@ export function buildLaneModel(source: LaneSource, share: number): LaneModel {
   return {
     lanes,
     rules: describeRules(source, lanes),
-    quota: source.topic === 'cpuLimits' ? toCpus(policy.cpuQuota) : null,
-    resident: residents.length > 1 ? `+${residents.length}` : (residents[0] ?? ''),
+    resident: residents.length > 1 ? String(residents.length) : (residents[0] ?? ''),
   };
 }
 
@@ -148,14 +145,15 @@ function buildLane(
     isWanted || source.topic === 'quota'
       ? reasons.flatMap((it) => [`${response?.code}: ${it}`, it])
       : [`${texts.keptOut}: ${reasons[0]}`, texts.keptOut];
+  const fields = describeFields(source, trace);
   const harm = isPrivileged(trace) ? texts.takesNode : texts.unwanted;
   return {
     name: trace.name,
     entity: `pod/${trace.namespace}/${trace.name}`,
-    lines: [user ?? texts.admin, ...describeFields(source, trace)],
+    sender: user ?? texts.admin,
+    fields: isMutated ? [...fields.slice(0, 1), `+ ${texts.limit(limit)}`] : fields,
     position,
     state,
-    mutationText: isMutated ? `+ ${texts.limit(limit)}` : '',
     quotaUsage: position >= GATES.indexOf('admission') ? (limit ?? 0) : 0,
     message: response ? `${response.code} ${response.message || response.reason}` : trace.summary,
     verdict:

@@ -5,13 +5,11 @@
 
 const en = {
   admin: 'admin',
-  request: (cpu: number) => `requests ${cpu} CPU`,
+  request: (cpu: number) => `request ${cpu}`,
   limit: (cpu: number | null) => (cpu === null ? 'no limit' : `limit ${cpu}`),
   defaultLimit: (cpu: number | null) => (cpu === null ? 'no default' : `default limit ${cpu}`),
   limitRule: 'request ≤\u00a0limit',
   quota: (cpu: number) => `sum of limits ≤\u00a0${cpu}`,
-  /** The label at the end of the quota's bar. */
-  quotaEnd: (cpu: number) => `quota ${cpu}`,
   aboveLimit: (request: number, limit: number) =>
     `request\u00a0${request} >\u00a0limit\u00a0${limit}`,
   aboveQuota: (sum: string, quota: number) => `${sum} >\u00a0quota\u00a0${quota}`,
@@ -37,17 +35,17 @@ const en = {
   mayNot: 'may not create',
   invalidPort: 'invalid port',
   quotaFull: 'quota full',
+  earlier: (pods: string) => `earlier: ${pods}`,
   resident: 'In etcd before these requests. It counts against the quota.',
 };
 
 const ko: typeof en = {
   admin: '관리자',
-  request: (cpu) => `요청량 ${cpu} CPU`,
+  request: (cpu) => `요청량 ${cpu}`,
   limit: (cpu) => (cpu === null ? 'limit 없음' : `limit ${cpu}`),
   defaultLimit: (cpu) => (cpu === null ? '기본값 없음' : `기본 limit ${cpu}`),
   limitRule: '요청량 ≤\u00a0limit',
   quota: (cpu) => `limit 합계 ${cpu}까지`,
-  quotaEnd: (cpu) => `쿼터 ${cpu}`,
   aboveLimit: (request, limit) => `요청량\u00a0${request} >\u00a0limit\u00a0${limit}`,
   aboveQuota: (sum, quota) => `${sum} >\u00a0쿼터\u00a0${quota}`,
   needsLimit: '쿼터에는 limit 필수',
@@ -69,6 +67,7 @@ const ko: typeof en = {
   mayNot: '권한\u00a0없음',
   invalidPort: '포트\u00a0오류',
   quotaFull: '쿼터\u00a0초과',
+  earlier: (pods) => `기존: ${pods}`,
   resident: '이 요청들보다 먼저 etcd에 저장됐어요. 쿼터에 집계돼요.',
 };
 

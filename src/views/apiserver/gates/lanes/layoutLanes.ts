@@ -1,39 +1,40 @@
-/**
- * Lays out the API server's figure of several pods. Each pod moves along its own path (lane)
- * through the server's stages (gates) to etcd. A bar shows how much of the CPU quota they take.
- */
+/** The gates with a track (lane) for each of several pods, and each gate's rule. */
 
 import { GATES } from '../../../../actions/gateActions';
 import type { FigureControl } from '../../../../hooks/viewProps';
-import { API_STAGE_NAMES } from '../../../../i18n/apiStages';
 import type { Lang } from '../../../../i18n/text';
 import type { Size } from '../../../../scenario/format/size';
 import { MIN_WIDE_INSIDE } from '../../../../viz/fluidCanvas';
-import { type Area, area, getRoutePosition, type Point } from '../../../../viz/geometry';
-import { createBoxMark } from '../../../../viz/kit/box';
+import { type Area, area, getCenter, insetArea, type Point } from '../../../../viz/geometry';
 import { createOpenedFrameMark } from '../../../../viz/kit/component';
 import { layoutControlRow, measureControlRow } from '../../../../viz/kit/controlRow';
-import { getWorkloadTone } from '../../../../viz/kit/describePods';
-import { createKitMark, type KitItem } from '../../../../viz/kit/kitMark';
+import { createKitMark } from '../../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../../viz/kit/label';
 import { createNoteMark } from '../../../../viz/kit/note';
-import { createPodShape } from '../../../../viz/kit/pod';
-import { createSheetMark } from '../../../../viz/kit/storedObject';
-import { createTagMark, measureTag } from '../../../../viz/kit/tag';
 import { createVerdictMark } from '../../../../viz/kit/verdict';
-import { type Mark, markText } from '../../../../viz/marks';
-import { splitStack } from '../../../../viz/stack';
-import { truncateEnd } from '../../../../viz/text';
-import { createBar } from '../gatesMarks';
-import { gatesTexts } from '../gatesTexts';
+import type { Mark } from '../../../../viz/marks';
+import { splitRow, splitStack } from '../../../../viz/stack';
+import { wrapText } from '../../../../viz/text';
 import {
-  arrangeHorizontally,
-  arrangeVertically,
-  type LaneGeometry,
-  type LanePlaces,
-  POD_HEIGHT,
-  POD_WIDTH,
-} from './laneGeometry';
+  BAR_THICKNESS,
+  type GatesGeometry,
+  LINE,
+  MAX_REQUEST_HEIGHT,
+  placeColumns,
+  placeRows,
+  TITLE_HEIGHT,
+  type TrackPlaces,
+} from '../gatesGeometry';
+import {
+  createStore,
+  layoutNote,
+  layoutSender,
+  layoutStoreBelow,
+  SENDER,
+  STORE,
+} from '../gatesMarks';
+import { type Passage, TRACK_END } from '../gatesRequest';
+import { layoutGates, type Traveler } from '../layoutGates';
 import type { Lane, LaneModel } from './laneModel';
 import { laneTexts } from './laneTexts';
 
@@ -42,176 +43,186 @@ interface LanesInput extends LaneModel, Size {
   readonly controls: readonly FigureControl[];
 }
 
-const HARMFUL_POD = { width: 72, height: 30 };
-const [MAX_HEIGHT, GAUGE_LABEL_HEIGHT] = [330, 16];
-/** The share of an open gate's bar that stays on each side, so that it just reaches the track. */
-const STUB_SHARE = 1 / 3;
+/** The gates' places, and the server's frame with the senders and etcd around it. */
+interface Arrangement {
+  readonly geometry: GatesGeometry;
+  readonly frame: Mark;
+  readonly ends: readonly Mark[];
+}
+
+const MAX_HEIGHT = 330;
+const WIDE = { left: 92, right: 92, requestWidth: 90, verdict: { width: 260, height: 22 } };
+/** A row has room for a verdict of two lines, and the headings for the longest name. */
+const NARROW = { senders: 3 * LINE + 2, store: 30, minRow: 35, headings: 126, requestHeight: 24 };
+const SERVER = { id: 'server', name: 'kube-apiserver', tone: 'apiserver' } as const;
 
 export function layoutLanes(input: LanesInput): Mark[] {
-  const { lanes, width, height, controls, quota } = input;
+  const { lanes, rules, lang, width, height, controls } = input;
   const [box, controlRow] = splitStack(
     area(0, 0, width, height),
     [{ max: MAX_HEIGHT }, measureControlRow(controls).height],
     { gap: 5, justify: 'center' },
   );
-  const arrange = width < MIN_WIDE_INSIDE ? arrangeVertically : arrangeHorizontally;
-  const geometry = arrange(box, lanes.length, quota !== null);
+  const arrange = width < MIN_WIDE_INSIDE ? arrangeRows : arrangeColumns;
+  const { geometry, frame, ends } = arrange(input, box);
+  const { roads, gates, requests } = layoutGates({
+    lang,
+    geometry,
+    travelers: lanes.map((lane, i) => toLaneTraveler(lane, i, geometry)),
+    layoutWords: (gate, _, room) =>
+      layoutNote(gate, 'open', rules[gate] ? [rules[gate]] : [], room, geometry.isNarrow),
+  });
+  const verdicts = lanes.flatMap(({ verdict, message, position }, i) => {
+    const track = geometry.tracks[i];
+    if (verdict === null || track === undefined) return [];
+    const item = { id: `lane/${i} verdict`, label: message, ...verdict };
+    const box = placeVerdict(position, track, geometry);
+    // A verdict's tint is translucent, and would let the bars show through its words.
+    const backing = createKitMark('stage', { id: `${item.id} backing` }, 'muted', box, {
+      body: { radius: 3, fill: 'card' },
+    });
+    return [backing, createVerdictMark(item, box)];
+  });
   // A control that names no gate belongs to the senders.
   const anchors = controls.map(
-    ({ on }) => geometry.headings.find((_, i) => on === `gate/${GATES[i]}`) ?? area(0, 0, 0, 0),
+    ({ on }) => geometry.gates.find((_, i) => on === `gate/${GATES[i]}`)?.words ?? area(0, 0, 0, 0),
   );
-  return [
-    ...layoutFrames(input, geometry),
-    ...geometry.guides.map((guide, i) =>
-      createKitMark('flow', { id: `guide ${i}` }, 'muted', guide, { body: { fill: 'rule' } }),
-    ),
-    ...layoutHeadings(input, geometry),
-    ...geometry.lanes.flatMap((places, i) => (lanes[i] ? layoutLane(lanes[i], places, i) : [])),
-    ...layoutResident(input, geometry.resident),
-    ...layoutQuota(input, geometry.gauge),
-    ...layoutControlRow(controls, controlRow, anchors),
-  ];
+  const controlMarks = layoutControlRow(controls, controlRow, anchors);
+  return [frame, ...roads, ...gates, ...ends, ...requests, ...verdicts, ...controlMarks];
 }
 
-/** A narrow frame has its name above it. */
-function layoutFrames({ lang }: LanesInput, { server, store, isNarrow }: LaneGeometry): Mark[] {
-  const name = 'kube-apiserver';
-  const frame = createOpenedFrameMark(
-    { id: 'server', name, label: name, tone: 'apiserver' },
-    server,
-  );
-  const title = createLabelMark(
-    { id: 'server name', text: name, style: 'strong tone', tone: 'apiserver' },
-    { x: server.x + 5, y: server.y - 11 },
-    13,
-  );
-  const label = gatesTexts[lang].store;
-  return [
-    ...(isNarrow ? [{ ...frame, texts: [] }, title] : [frame]),
-    createOpenedFrameMark({ id: 'store', name: 'etcd', label, tone: 'etcd' }, store),
-  ];
+/** Only a rejection that the lesson counts as a failure turns its gate red. */
+function toPassage({ position, state, verdict, message }: Lane): Passage {
+  const passed = state === 'stored' ? TRACK_END : Math.ceil(position);
+  const refusal = verdict?.isFailure ? message : '';
+  return { passed, from: passed - 1, refusal, isRead: false, isRefusedElsewhere: false };
 }
 
-function layoutHeadings({ lang, rules }: LanesInput, geometry: LaneGeometry): Mark[] {
-  const align = geometry.isNarrow ? '' : 'middle';
-  return GATES.map((gate, i) => {
-    const [name, rule = ''] = [API_STAGE_NAMES[lang][gate], rules[gate]];
-    return createNoteMark(
-      {
-        id: `gate/${gate}`,
-        label: `${name}: ${gatesTexts[lang].jobs[gate]}`,
-        tone: 'apiserver',
-        paragraphs: [
-          [name, `${rule ? 'strong' : 'quiet'} ${align}`],
-          [rule, `tone ${align}`],
-        ],
-      },
-      geometry.headings[i] ?? geometry.server,
-    );
+/** A narrow sheet has only the pod's name. Its fields are then under its sender. */
+function toLaneTraveler(lane: Lane, index: number, { isNarrow }: GatesGeometry): Traveler {
+  const { name, entity, fields, harm, position } = lane;
+  const passage = toPassage(lane);
+  const details = harm === '' ? fields : [...fields.slice(0, 1), harm];
+  return {
+    passage,
+    progress: 1 - (Math.ceil(position) - position),
+    sheet: {
+      id: `lane/${index}`,
+      entity,
+      label: `${name}: ${[...fields, lane.message].filter(Boolean).join(', ')}`,
+      lines: isNarrow ? [name] : [name, ...details],
+      tone: passage.refusal === '' && harm === '' ? 'apiserver' : 'fail',
+    },
+  };
+}
+
+/** A verdict lies on the track behind its request, or ahead of it at the first two gates. */
+function placeVerdict(gate: number, { stops, bars }: TrackPlaces, geometry: GatesGeometry): Area {
+  const isAhead = gate < 2;
+  const { x, y } = stops[gate + 1] ?? { x: 0, y: 0 };
+  if (geometry.isNarrow) {
+    const row = gate + (isAhead ? 1 : -1);
+    const bar = bars[Math.min(row, GATES.length - 1)] ?? area(x, y, 0, 0);
+    const height = NARROW.minRow - 3;
+    return { ...bar, y: bar.y + 2 - height, height };
+  }
+  const { height } = WIDE.verdict;
+  const reach = geometry.requestSize.width / 2 + BAR_THICKNESS;
+  const width = Math.min(WIDE.verdict.width, isAhead ? Infinity : x - reach - WIDE.left);
+  const left = isAhead ? x + reach + 2 * BAR_THICKNESS : x - reach - width;
+  return area(left, y - height / 2, width, height);
+}
+
+function findStored({ lanes }: LanesInput): Passage | undefined {
+  return lanes.map(toPassage).find(({ passed }) => passed === TRACK_END);
+}
+
+function arrangeColumns(input: LanesInput, box: Area): Arrangement {
+  const { lanes, lang } = input;
+  const [, frame, outside] = splitRow(box, [WIDE.left, {}, WIDE.right]);
+  const [, bars, , words] = splitStack(insetArea(frame, 4, 0), [
+    TITLE_HEIGHT + LINE + 6,
+    {},
+    3,
+    2 * LINE + 2,
+    3,
+  ]);
+  const trackCount = Math.max(1, lanes.length);
+  const height = Math.min(MAX_REQUEST_HEIGHT, bars.height / trackCount - 2);
+  const storeX = getCenter(outside).x;
+  const geometry = placeColumns({
+    bars,
+    words,
+    trackCount,
+    shares: [{ min: 90 }, { min: 96 }, { min: 70 }, { min: 76 }, { min: 110 }],
+    road: [SENDER.trackX, storeX],
+    reach: [SENDER.trackX, box.width - 1],
+    requestSize: { width: WIDE.requestWidth, height },
   });
-}
-
-function layoutLane(lane: Lane, places: LanePlaces, index: number): Mark[] {
-  const { name, lines, position, state, mutationText, verdict, message, harm } = lane;
-  const { track, stops, mutationTag } = places;
-  const id = `lane/${index}`;
-  const passed = Math.floor(position);
-  const { x, y } =
-    stops[position] ?? getRoutePosition(stops.slice(passed, passed + 2), position - passed);
-  const traveled =
-    track.width > track.height
-      ? { ...track, width: Math.min(track.width, x - track.x) }
-      : { ...track, height: Math.min(track.height, y - track.y) };
-  const bars = GATES.map((gate, i): Mark => {
-    const isFault = state === 'rejected' && i === passed && verdict?.isFailure;
-    const barState = position > i ? 'open' : isFault ? 'refused' : 'ahead';
-    return {
-      ...createBar(gate, barState, places.bars[i] ?? track, STUB_SHARE),
-      key: `${id} ${gate}`,
-    };
+  const senders = lanes.flatMap(({ sender }, i) => {
+    const y = geometry.tracks[i]?.stops[0]?.y ?? 0;
+    return layoutSender(`sender ${i}`, [sender], { x: SENDER.x - 4, y: y - 8 });
   });
-  const tag = { id: `${id} gain`, text: mutationText, tone: 'apiserver', isSolid: true } as const;
-  const tagSize = measureTag(tag);
-  const tagCorner = { x: mutationTag.x - tagSize.width / 2, y: mutationTag.y - tagSize.height / 2 };
-  const verdictBox = places.verdicts[Math.min(passed, GATES.length - 1)] ?? track;
-  const card = { id: `${id} sheet`, lines, label: `${name}: ${lines.join(', ')}` };
-  const pod = { id, entity: lane.entity, label: `${name}: ${message}` };
-  return [
-    createKitMark('flow', { id: `${id} road` }, 'muted', track, { body: { fill: 'rule' } }),
-    createKitMark('flow', { id: `${id} way` }, 'apiserver', traveled, { body: { fill: 'tint' } }),
-    createSheetMark({ ...card, tone: 'muted' }, places.card),
-    ...bars,
-    ...(mutationText
-      ? [createTagMark({ ...tag, label: `LimitRanger: ${mutationText}` }, tagCorner)]
-      : []),
-    createLanePod(pod, name, { x, y }, harm),
-    ...(verdict
-      ? [createVerdictMark({ id: `${id} verdict`, label: message, ...verdict }, verdictBox)]
-      : []),
-  ];
-}
-
-/** The message class draws the pod on top of the gates. */
-function createLanePod(item: KitItem, name: string, { x, y }: Point, harm = ''): Mark {
-  const { width, height } = harm ? HARMFUL_POD : { width: POD_WIDTH, height: POD_HEIGHT };
-  const box = area(x - width / 2, y - height / 2, width, height);
-  const title = truncateEnd(name, 13, width - 8, 'strong');
-  if (harm === '')
-    return createKitMark('message', item, getWorkloadTone(name), box, {
-      ...createPodShape('ready', box, 1),
-      texts: [markText(title, width / 2, height / 2, 13, 'strong middle')],
-    });
-  return createKitMark('message', item, 'fail', box, {
-    body: { radius: 8, fill: 'wash', stroke: 'tone', strokeWidth: 1.6 },
-    texts: [
-      markText(title, width / 2, 8, 12, 'strong middle'),
-      markText(harm, width / 2, 22, 12, 'middle no'),
+  const store = area(storeX - STORE.width / 2, box.y, STORE.width, 32);
+  return {
+    geometry,
+    frame: createOpenedFrameMark({ ...SERVER, label: SERVER.name }, frame),
+    ends: [
+      ...senders,
+      createStore(lang, findStored(input), store),
+      ...layoutResident(input, { x: storeX, y: box.y + 40 }, 'middle'),
     ],
-  });
+  };
 }
 
-function layoutResident({ resident, lang }: LanesInput, center: Point): Mark[] {
-  const item = { id: 'resident', label: `${resident}: ${laneTexts[lang].resident}` };
-  return resident === '' ? [] : [createLanePod(item, resident, center)];
-}
-
-/**
- * Draws the ResourceQuota as a bar that the pods' CPU limits fill. A rejected pod's limit sticks
- * out.
- */
-function layoutQuota({ lanes, quota, lang }: LanesInput, box: Area): Mark[] {
-  if (quota === null) return [];
-  const texts = laneTexts[lang];
-  const total = lanes.reduce((sum, { quotaUsage }) => sum + quotaUsage, 0);
-  const unit = box.width / Math.max(quota + 1, total);
-  const [caption, bar] = splitStack(box, [GAUGE_LABEL_HEIGHT, {}]);
-  const end = bar.x + quota * unit;
-  let x = bar.x;
-  const usageSegments = lanes.flatMap(({ name, quotaUsage, state }, i) => {
-    if (quotaUsage === 0) return [];
-    const segment = { ...bar, x, width: quotaUsage * unit };
-    x += segment.width;
-    const item = {
-      id: `charge/${i}`,
-      label: `${name}: ${texts.limit(quotaUsage)}`,
-      text: `${quotaUsage}`,
-    };
-    const tone = state === 'rejected' ? 'fail' : getWorkloadTone(name);
-    const mark = createBoxMark({ ...item, tone, variant: 'tinted' }, segment);
-    return { ...mark, texts: [markText(item.text, 8, bar.height / 2, 12, 'strong')] };
-  });
-  return [
-    createBoxMark(
-      { id: 'quota', label: texts.quota(quota), variant: 'empty' },
-      { ...bar, width: quota * unit },
-    ),
-    ...usageSegments,
-    createKitMark('flow', { id: 'quota end' }, 'ink', area(end - 1, box.y + 2, 2, box.height - 2), {
-      body: { fill: 'tone' },
+/** The frame has its name above it, beside the senders. */
+function arrangeRows(input: LanesInput, box: Area): Arrangement {
+  const { lanes, rules, lang } = input;
+  const [top, frame, , storeRow] = splitStack(box, [NARROW.senders, {}, 3, NARROW.store - 3]);
+  const trackCount = Math.max(1, lanes.length);
+  const trackWidth = (box.width - NARROW.headings - 8) / trackCount - 4;
+  const geometry = placeRows({
+    rows: insetArea(frame, 0, 2),
+    trackCount,
+    trackWidth,
+    headingLines: 1,
+    shares: GATES.map((gate) => {
+      const lineCount = 1 + wrapText(rules[gate] ?? '', 12, NARROW.headings).length;
+      return { min: Math.max(NARROW.minRow, lineCount * (LINE + 0.5)) };
     }),
-    createLabelMark(
-      { id: 'quota name', text: texts.quotaEnd(quota), style: 'strong right' },
-      { x: end - 5, y: caption.y + caption.height / 2 },
-    ),
-  ];
+    road: [frame.y, getCenter(storeRow).y],
+    requestSize: {
+      width: Math.min(trackWidth - 4, WIDE.requestWidth),
+      height: NARROW.requestHeight,
+    },
+  });
+  const senders = lanes.map(({ sender, fields, harm }, i) => {
+    const { x, width } = geometry.tracks[i]?.bars[0] ?? top;
+    const paragraphs = [
+      [sender, 'strong middle'] as const,
+      ...fields.slice(0, harm ? 1 : 2).map((field) => [field, 'quiet middle'] as const),
+      [harm, 'no middle'] as const,
+    ];
+    const room = area(x - 3, top.y, width + 6, top.height);
+    return createNoteMark({ id: `sender ${i}`, paragraphs }, room);
+  });
+  const x = geometry.gates[0]?.heading.x ?? 0;
+  const title = { id: 'server name', text: SERVER.name, style: 'strong tone', tone: SERVER.tone };
+  return {
+    geometry,
+    frame: { ...createOpenedFrameMark({ ...SERVER, label: SERVER.name }, frame), texts: [] },
+    ends: [
+      createLabelMark(title, { x, y: frame.y - 11 }, 13),
+      ...senders,
+      ...layoutStoreBelow(lang, findStored(input), geometry, storeRow),
+      ...layoutResident(input, { x: x + STORE.width, y: getCenter(storeRow).y }, ''),
+    ],
+  };
+}
+
+function layoutResident({ resident, lang }: LanesInput, at: Point, style: string): Mark[] {
+  if (resident === '') return [];
+  const texts = laneTexts[lang];
+  const label = `${resident}: ${texts.resident}`;
+  return [createLabelMark({ id: 'resident', text: texts.earlier(resident), label, style }, at)];
 }

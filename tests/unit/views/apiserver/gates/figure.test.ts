@@ -18,7 +18,6 @@ import {
 } from '../../../../../src/views/apiserver/gates/ApiServerGatesFigure';
 import { describeTracedRequest } from '../../../../../src/views/apiserver/gates/gatesRequest';
 import { layoutGatesFigure } from '../../../../../src/views/apiserver/gates/layoutGatesFigure';
-import { layoutStageList } from '../../../../../src/views/apiserver/request-details/layoutStageList';
 import {
   describeAuthorizerDecisions,
   findDivergence,
@@ -176,21 +175,28 @@ describe('the stages', () => {
     ).toEqual(['oraaa', 'oraaa', 'ooaaa']);
   });
 
-  test.each([
-    [10.5, 'saaaaa'],
-    [12.5, 'pppsaa'],
-    [15.5, 'ppppps'],
-    [16.5, 'pppppp'],
-  ])('at %d s are listed in the details as %s', (seconds, fates) => {
+  function layoutDetails(seconds: number, more = {}) {
     const { trace } = ask(getMoment(rejected, seconds));
-    const { marks } = layoutStageList({
-      width: 900,
-      height: 480,
-      lang: 'en',
-      selection: null,
-      trace,
-    });
+    const input = { width: 900, height: 480, lang: 'en', selection: null, show: new Set() };
+    return layoutGatesFigure({ ...input, trace, gate: null, canGrow: true, ...more }).marks;
+  }
+
+  test.each([
+    [10.5, 'raaaa', ['gate/authentication']],
+    [12.5, 'ooora', ['gate/validation']],
+    [15.5, 'ooooo', []],
+  ])('at %d s are %s in the details, with the evidence of %j', (seconds, fates, chosen) => {
+    const marks = layoutDetails(seconds);
     expect(marks.map(({ state = '' }) => state.slice(0, 1)).join('')).toBe(fates);
+    const marked = marks.filter(({ key, body }) => key.startsWith('gate/') && body?.fill);
+    expect(marked.map(({ key }) => key)).toEqual(chosen);
+  });
+
+  test('that have no gate are listed on request, and a row selects its evidence', () => {
+    const marks = layoutDetails(13.5, { showsAllStages: true, selection: 'station-fairness' });
+    const find = (entity: string) => marks.find(({ target }) => target?.entity === entity);
+    expect(find('station-fairness')?.texts[0].text).toMatch(/^Priority and fairness: /);
+    expect(find('evidence')?.texts[0].text).toBe('Priority and fairness');
   });
 
   test('end at etcd, which refuses a name that is taken and stores the next', () => {

@@ -1,12 +1,10 @@
 import { expect, test } from 'vitest';
-import {
-  arrangeVertically,
-  POD_HEIGHT,
-} from '../../../../../src/views/apiserver/gates/lanes/laneGeometry';
 import { buildLaneModel } from '../../../../../src/views/apiserver/gates/lanes/laneModel';
-import { area } from '../../../../../src/viz/geometry';
+import { layoutLanes } from '../../../../../src/views/apiserver/gates/lanes/layoutLanes';
+import { areasOverlap } from '../../../../../src/viz/geometry';
 import { ScenePlayback } from '../../../../../src/worker/lessons/sceneTiming';
 import { readButtonLesson } from '../../../../support/buttonLessons';
+import { getMark } from '../../../../support/drawnMarks';
 import { SHIPPED } from '../../../scenario/shipped/shipped';
 import { playSettings } from '../../../scenario/shipped/shippedExperiments';
 
@@ -24,8 +22,8 @@ async function getModel(id: string, share: number, choice = 'tempting') {
 }
 
 test.each([
-  [0.55, { mutationText: '', quotaUsage: 0, verdict: null }],
-  [0.9, { mutationText: '+ limit 2', quotaUsage: 0, verdict: null }],
+  [0.55, { fields: ['request 2', 'no limit'], quotaUsage: 0, verdict: null }],
+  [0.9, { fields: ['request 2', '+ limit 2'], quotaUsage: 0, verdict: null }],
   [1, { entity: 'pod/team/db', quotaUsage: 2, state: 'rejected' }],
 ])('at %d, the lanes of CPU limits show only what has happened', async (share, db) => {
   expect((await getModel('cpuLimits', share)).lanes).toMatchObject([
@@ -67,26 +65,22 @@ test('the lanes of options name the namespace of each rule', async () => {
   });
 });
 
-test.each([
-  ['cpuLimits', 274],
-  ['cpuLimits', 330],
-  ['rejected', 274],
-  ['rejected', 330],
-  ['options', 274],
-  ['options', 330],
-])('on a phone, %s has each rejection in its stage’s row, %d px high', async (id, height) => {
-  for (const choice of ['tempting', 'right']) {
-    const { lanes, quota } = await getModel(id, 1, choice);
-    const geometry = arrangeVertically(area(0, 0, 360, height), lanes.length, quota !== null);
-    const { headings, server } = geometry;
-    for (const [i, { state, position }] of lanes.entries()) {
-      if (state !== 'rejected') continue;
-      const verdict = geometry.lanes[i].verdicts[position];
-      const rowEnd = headings[position + 1]?.y ?? server.y + server.height;
-      expect(geometry.lanes[i].stops[position].y).toBeGreaterThan(headings[position].y);
-      const podBottom = geometry.lanes[i].stops[position].y + POD_HEIGHT / 2;
-      expect(verdict.y).toBeGreaterThanOrEqual(podBottom);
-      expect(verdict.y + verdict.height).toBeLessThanOrEqual(rowEnd);
-    }
+test.each([354, 700])('%d px wide, each lane stops at its own gate', async (width) => {
+  const model = await getModel('rejected', 1, 'right');
+  const marks = layoutLanes({ ...model, width, height: 274, lang: 'en', controls: [] });
+  const getBar = (lane: number, gate: string) =>
+    getMark(marks, `${lane === 0 ? '' : `track ${lane} `}bar ${gate}`);
+  expect(
+    [0, 1, 2].map((i) => `${getBar(i, 'authentication').state} ${getBar(i, 'admission').state}`),
+  ).toEqual(['open ahead', 'open open', 'open ahead']);
+  const axis = width < 540 ? 'y' : 'x';
+  for (const [lane, before, gate] of [
+    [0, 'authentication', 'authorization'],
+    [2, 'validation', 'admission'],
+  ] as const) {
+    const sheet = getMark(marks, `lane/${lane}`);
+    expect(sheet[axis]).toBeGreaterThan(getBar(lane, before)[axis] - 5);
+    expect(sheet[axis]).toBeLessThan(getBar(lane, gate)[axis]);
+    expect(areasOverlap(sheet, getMark(marks, `lane/${lane} verdict`))).toBe(false);
   }
 });
