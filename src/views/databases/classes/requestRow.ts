@@ -35,15 +35,16 @@ export function layoutRequestRow(request: SentRequest, store: StoreContext, row:
   if (contactedNode === undefined) return [];
   const id = `request/${lane.sent?.indexOf(request)}`;
   const center = getCenter(row);
+  const borderX = geometry.gaps[0] ?? center.x;
   // The direction from the user toward the partition: 1 for right, and -1 for left.
-  const inward = contactedNode.x < center.x ? 1 : -1;
+  const inward = contactedNode.x < borderX ? 1 : -1;
   const [y, captionY] = [center.y + OFFSETS.arrow, center.y + OFFSETS.caption];
   const { needed, reason } = findRequiredNodes(request, contactedNode, store);
   const isReached = ({ side }: PlacedNode) => side === contactedNode.side;
   const isBlockedByPartition = !needed.every(isReached);
   const farthest = greatest(needed, ({ x }) => inward * x) ?? contactedNode;
   const start = { x: center.x - inward * (row.width / 2 - PADDING), y };
-  const end = { x: (isBlockedByPartition ? center.x : farthest.x) - inward * DOT_RADIUS, y };
+  const end = { x: (isBlockedByPartition ? borderX : farthest.x) - inward * DOT_RADIUS, y };
   const captionItem = { id, text: getCaption(request, store), style: inward > 0 ? '' : 'right' };
   const caption = createLabelMark(captionItem, { x: start.x, y: captionY });
   const result = describeResult(request, store);
@@ -83,9 +84,9 @@ export function layoutRequestRow(request: SentRequest, store: StoreContext, row:
     ...marks,
     createLabelMark(
       { id: `${id} reason`, text: reason, style, tone },
-      { x: center.x + inward * CUT_CLEARANCE, y: captionY },
+      { x: borderX + inward * CUT_CLEARANCE, y: captionY },
       BASE_FONT_SIZE,
-      row.width / 2 - CUT_CLEARANCE,
+      row.width / 2 + inward * (center.x - borderX) - CUT_CLEARANCE,
     ),
   ];
 }
@@ -139,7 +140,7 @@ function describeResult(
   const value = response.value ?? '∅';
   // `missed` is the newer value that a stale read should have returned.
   if (response.missed !== null)
-    return { text: texts.stale(value, response.missed), tone: 'fail', isSolid: true };
+    return { text: texts.stale(value, response.missed), tone: 'stale', isSolid: true };
   const wait = response.took === 0 ? REQUEST_TEXTS[lang].noWait : formatSpan(response.took);
   const time = show.has('times') && side === '' ? `, ${wait}` : '';
   if (response.outcome === 'ok')

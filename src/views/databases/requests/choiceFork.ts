@@ -8,8 +8,8 @@ import { BASE_FONT_SIZE, createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createLinkMark } from '../../../viz/kit/link';
 import { type Mark, markText, type Tone } from '../../../viz/marks';
+import { splitRow } from '../../../viz/stack';
 import { findFitting } from '../stores/storeMarks';
-import { splitInHalves } from './halves';
 
 interface Branch {
   readonly id: string;
@@ -42,7 +42,7 @@ export function layoutFork({ id, heading, branches, tone }: Fork, room: Area): M
   const cards = { ...box, y: box.y + box.height - CARD_HEIGHT, height: CARD_HEIGHT };
   const title = { id: `fork/${id}`, text: heading, style: 'middle strong' };
   const leaves = branches.flatMap((branch, i) => {
-    const cell = splitInHalves(cards, 4)[i] ?? cards;
+    const cell = splitRow(cards, [{}, {}], { gap: 4 })[i] ?? cards;
     const route = [root, { x: getCenter(cell).x, y: cell.y }];
     return [
       createLinkMark({

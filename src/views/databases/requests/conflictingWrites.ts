@@ -11,11 +11,11 @@ import { createLabelMark } from '../../../viz/kit/label';
 import { createTagMark, measureTag, type TagItem } from '../../../viz/kit/tag';
 import type { Mark, Tone } from '../../../viz/marks';
 import { formatSpan } from '../laneSummary';
+import { createCutLine } from '../stores/replicaMarks';
 import { getStoreTone, type StoreContext } from '../stores/storeMarks';
-import { createCutLine } from '../stores/storeNetwork';
 import { layoutFork } from './choiceFork';
 import { REQUEST_TEXTS } from './requestTexts';
-import { listSiteRequests } from './siteRequests';
+import { isPartitioned, listSiteRequests } from './siteRequests';
 
 export const TIMESTAMPS_HEIGHT = 46;
 const LARGE_FONT_SIZE = 16;
@@ -86,32 +86,23 @@ export function layoutTimestamps({ lane, lang, figureTexts }: StoreContext, box:
   ];
 }
 
-/** A partition that has healed stays in the picture, in gray, if it explains the drawn writes. */
-export function layoutPartitionNote({
-  lane,
-  lang,
-  geometry,
-  bounds,
-  figureTexts,
-  show,
-}: StoreContext): Mark[] {
-  const isPartitioned = geometry.gaps.length > 0;
+/** Names the partition. One that has healed stays in the picture, in gray, if it explains the writes. */
+export function layoutPartitionNote(store: StoreContext): Mark[] {
+  const { lane, lang, geometry, bounds, figureTexts, show } = store;
+  const [[x], [plate]] = [geometry.gaps, geometry.plates];
+  const isCut = isPartitioned(lane);
   const showsConflict =
     show.has('timestamps') && listConflictingWrites(lane).some((write) => write !== undefined);
-  if (!isPartitioned && !showsConflict) return [];
-  const { x } = getCenter(bounds);
-  const text = isPartitioned ? figureTexts.partition : REQUEST_TEXTS[lang].healed;
-  const tone: Tone = isPartitioned ? 'fail' : 'muted';
+  if (x === undefined || plate === undefined || !(isCut || showsConflict)) return [];
+  const { partition } = figureTexts;
   // The tag stands for the store, so that a gesture can put its handle at the cut.
-  const target = { entity: lane.id, label: `${lane.title[lang]}, ${text}` };
-  const tag = { id: 'partition note', text, tone, ...(isPartitioned && target) };
-  const { width, height } = measureTag(tag);
-  const line = createCutLine(
-    'partition',
-    area(x, bounds.y + height, 0, bounds.height - height),
-    !isPartitioned,
-  );
-  return [line, createTagMark(tag, { x: x - width / 2, y: bounds.y })];
+  const target = { entity: lane.id, label: `${lane.title[lang]}, ${partition}` };
+  const tag: TagItem = isCut
+    ? { id: 'partition note', text: partition, tone: 'fail', isSolid: true, ...target }
+    : { id: 'partition note', text: REQUEST_TEXTS[lang].healed, tone: 'muted' };
+  const note = createTagMark(tag, { x: x - measureTag(tag).width / 2, y: bounds.y });
+  if (isCut) return [note];
+  return [createCutLine(`${lane.id} cut 0`, area(x, plate.y, 0, plate.height), true), note];
 }
 
 /**

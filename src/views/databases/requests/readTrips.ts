@@ -1,7 +1,7 @@
 /**
  * Draws arrows in the replicated databases' figure (the layer `trips`) for the round trips that the
  * slower site's latest linearizable read has waited for: to the leader, and from there to a quorum.
- * A plate is one site's half of the picture.
+ * A plate is the background of one site's nodes.
  */
 
 import { getTypicalLatency } from '../../../sim/base/network/latency';
@@ -16,7 +16,7 @@ import type { PlacedNode } from '../stores/storeGeometry';
 import { getStoreTone, type StoreContext } from '../stores/storeMarks';
 import { findSlowest } from './measuredChoices';
 import { REQUEST_TEXTS } from './requestTexts';
-import { listSiteRequests } from './siteRequests';
+import { isPartitioned, listSiteRequests } from './siteRequests';
 
 interface ReadTrip {
   readonly purpose: 'toLeader' | 'toQuorum';
@@ -71,7 +71,7 @@ export function layoutReadTrips(store: StoreContext): Mark[] {
   );
   // The slower read's trips include the other's, because both wait for the same quorum.
   const read = findSlowest((lane.sent ?? []).filter((request) => latest.includes(request)));
-  const trips = listReadTrips(store, geometry.gaps.length > 0 ? undefined : read).map(
+  const trips = listReadTrips(store, isPartitioned(lane) ? undefined : read).map(
     ({ purpose, from, to, micros, isCrossSite }, i) => {
       const top = from.y - geometry.r;
       const y = top - TRIPS_HEIGHT + (i + 0.4) * LEVEL_HEIGHT;
@@ -123,12 +123,13 @@ export function layoutReadTrips(store: StoreContext): Mark[] {
 }
 
 /** The one-way latency, on the wire between the sites. */
-function layoutDistance({ geometry, network, bounds, figureTexts }: StoreContext): Mark[] {
+function layoutDistance({ lane, geometry, network, figureTexts }: StoreContext): Mark[] {
   const [near, far] = geometry.plates.map(({ nodes }) => nodes[0]);
   const link = network?.links.find(({ from, to }) => from === near?.name && to === far?.name);
-  if (!link || !far || geometry.gaps.length > 0) return [];
+  const [x] = geometry.gaps;
+  if (!link || !far || x === undefined || isPartitioned(lane)) return [];
   const text = formatSpan(getTypicalLatency(link.latency));
   const tag = { id: 'distance', text, label: `${figureTexts.distanceTo(far.name)}: ${text}` };
   const { width, height } = measureTag(tag);
-  return [createTagMark(tag, { x: getCenter(bounds).x - width / 2, y: far.y - height / 2 })];
+  return [createTagMark(tag, { x: x - width / 2, y: far.y - height / 2 })];
 }

@@ -6,18 +6,21 @@
 
 import type { LaneView, SentRequest } from '../../../sim/databases/laneView';
 
+export function isPartitioned({ nodes }: LaneView): boolean {
+  return nodes.some(({ side }) => side !== '');
+}
+
 /**
  * A site's latest request of either kind, unless a partition has begun or healed since, or the
  * other site has changed to another option.
  */
-export function findCurrentRequest(
-  { sent = [], sites, nodes }: LaneView,
-  site: number,
-): SentRequest | undefined {
+export function findCurrentRequest(lane: LaneView, site: number): SentRequest | undefined {
+  const { sent = [], sites } = lane;
   const request = sent.findLast(({ node }) => sites?.[site]?.nodes.includes(node));
   if (request?.option !== sent.at(-1)?.option) return undefined;
-  const isPartitioned = nodes.some(({ side }) => side !== '');
-  return (isPartitioned ? request?.group !== null : request?.side === '') ? request : undefined;
+  return (isPartitioned(lane) ? request?.group !== null : request?.side === '')
+    ? request
+    : undefined;
 }
 
 /** The reads of the same kind as the latest one. A class describes one setting, not a mix. */

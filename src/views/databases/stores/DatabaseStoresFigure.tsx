@@ -7,7 +7,6 @@ import { area } from '../../../viz/geometry';
 import { getMinLabelSize } from '../../../viz/labelSize';
 import { highlightMarks } from '../../../viz/marks';
 import { formatFactDuration } from '../../../worker/lessons/narration';
-import { layoutClasses } from '../classes/layoutClasses';
 import { consistencyTexts } from '../consistencyTexts';
 import {
   formatPercent,
@@ -16,10 +15,10 @@ import {
   readConsistencyObjects,
 } from '../laneSummary';
 import { layoutPlane } from '../planeLayout';
-import { layoutRequests } from '../requests/layoutRequests';
 import { layoutStoresWithChoices } from '../requests/layoutStoresWithChoices';
 import { getCapLabel, getPacelcClass } from './figureCaptions';
 import { STORE_FIGURE_TEXTS } from './figureTexts';
+import { layoutSiteLesson } from './layoutSiteLesson';
 import { isLaneShown, layoutStoresFigure } from './layoutStoresFigure';
 import { PAGER_ENTITY } from './storePages';
 import { useSiteGestures } from './useSiteGestures';
@@ -49,8 +48,8 @@ export default function DatabaseStoresFigure(props: FigureProps) {
 
 function layoutLayers(props: FigureProps, turns: number) {
   const { show } = props;
-  if (show.has('classes')) return layoutClasses(props);
-  if (show.has('requests') || show.has('controls')) return layoutRequests(props);
+  if (['classes', 'requests', 'controls'].some((layer) => show.has(layer)))
+    return layoutSiteLesson(props);
   if (show.has('plane')) return layoutLessonPlane(props);
   return show.has('choices') ? layoutStoresWithChoices(props) : layoutStoresFigure(props, turns);
 }

@@ -4,13 +4,15 @@
  */
 
 import type { LaneView, ReaderView } from '../../../sim/databases/laneView';
+import type { IconName } from '../../../viz/kit/icons';
 import { formatCount, formatSpan } from '../laneSummary';
 import type { StoreFigureTexts } from './figureTexts';
 
-export type CaptionTone = 'ink' | 'fail' | 'stale';
-
-interface ReaderCaption {
-  readonly tone: CaptionTone;
+export interface ReaderCaption {
+  readonly tone: 'ink' | 'ok' | 'fail' | 'stale';
+  /** Replaces the tone's usual icon. */
+  readonly icon?: IconName;
+  readonly layer?: string;
   readonly heading: string;
   readonly lines: readonly string[];
 }
@@ -87,7 +89,7 @@ const formatInTensOfMillis = (micros: number) => formatSpan(micros - (micros % 1
 export function getDurabilityCaption(
   { durability }: LaneView,
   figureTexts: StoreFigureTexts,
-): { readonly tone: CaptionTone; readonly text: string } | null {
+): { readonly tone: ReaderCaption['tone']; readonly text: string } | null {
   if (durability === null) return null;
   const { lost } = durability;
   return lost > 0

@@ -14,7 +14,7 @@ import { readConsistencyObjects } from '../laneSummary';
 import { getCapLabel } from './figureCaptions';
 import { layoutLatencies, layoutMessages } from './figureMessages';
 import { layoutSites, type SiteGestures } from './sitesLayout';
-import { isClientLeft, layoutClient } from './storeClients';
+import { isClientLeft, layoutWorkloadClient } from './storeClients';
 import { groupNodes, placeNodes, placeStores } from './storeGeometry';
 import { layoutCutHandle, layoutPowerHandles } from './storeHandles';
 import {
@@ -230,7 +230,7 @@ export function layoutStore(input: StoreInput, row?: RowForm) {
   const { geometry, footY } = row ? placeNodesInRow(input, row) : placeOval(input);
   const store = createStoreContext(input, geometry, footY);
   const routes = new Map<string, readonly Point[]>();
-  const clients = input.clients.flatMap((client) => layoutClient(client, store, routes));
+  const clients = input.clients.flatMap((client) => layoutWorkloadClient(client, store, routes));
   const messages = layoutMessages(store, routes);
   const nodes = geometry.nodes.flatMap((node) => layoutNode(node, store));
   const marks = [

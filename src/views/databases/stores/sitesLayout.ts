@@ -22,6 +22,7 @@ import type { HostLayout } from '../../hosts/cutGeometry';
 import { readConsistencyObjects } from '../laneSummary';
 import { layoutLostMessages, layoutMessages } from './figureMessages';
 import { groupByStore } from './groupByStore';
+import { createCutLine } from './replicaMarks';
 import { layoutSiteClient, PERSON_SPACE } from './siteClients';
 import { CLIENT, placeRow, placeSites, type SiteFrame } from './siteGeometry';
 import {
@@ -33,7 +34,7 @@ import {
 } from './siteNotes';
 import { describeCutHandle, layoutPowerHandles, listDistances } from './storeHandles';
 import { createStoreContext, getStoreTone, type StoreContext } from './storeMarks';
-import { createCutLine, layoutNode, layoutWires } from './storeNetwork';
+import { layoutNode, layoutWires } from './storeNetwork';
 
 export interface SiteGestures {
   /** While the second site is being dragged: its index in `DISTANCES_MS`. */

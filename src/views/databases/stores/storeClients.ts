@@ -8,32 +8,46 @@ import { createLinkMark } from '../../../viz/kit/link';
 import { createTagMark, measureTag, type TagItem } from '../../../viz/kit/tag';
 import { assignLayer, type Mark } from '../../../viz/marks';
 import { measureText, wrapText } from '../../../viz/text';
-import { getClientCaption } from './figureCaptions';
+import { getClientCaption, type ReaderCaption } from './figureCaptions';
 import { createLineMarks, type StoreContext } from './storeMarks';
 
 /** In font sizes: the room between the end of a wide row and its outer node. */
 const DETAIL_WIDTH = 9.2;
-const RESULT_ICONS = { fail: 'cross', stale: 'warning' } as const;
+const RESULT_ICONS = { ok: 'check', fail: 'cross', stale: 'warning' } as const;
 
-/** A client beside its row, or in a corner below the plates. Adds its wire, which starts at its node, to `routes`. */
-export function layoutClient(
+type Client = Pick<ReaderView, 'id' | 'node' | 'key' | 'writes'>;
+
+/** Draws a client of the workload, if its layer is shown. */
+export function layoutWorkloadClient(
   client: ReaderView,
   store: StoreContext,
   routes: Map<string, readonly Point[]>,
 ): Mark[] {
-  const {
-    geometry: { nodes, r, hasClientsBeside },
-    instant: { at },
-    show,
-    figureTexts,
-    bounds,
-    fontSize,
-    footY,
-  } = store;
+  const { instant, show, figureTexts, arrivedMessages } = store;
+  const layer = client.writes ? 'writers' : 'readers';
+  if (!show.has(layer)) return [];
+  const hasNewResponse = arrivedMessages.some(
+    ({ type, to }) => type === 'Response' && to === client.id,
+  );
+  const caption = getClientCaption(client, { figureTexts, at: instant.at, hasNewResponse, show });
+  return assignLayer(layer, layoutClient(client, caption, store, routes));
+}
+
+/**
+ * A client beside its row, or in a corner below the plates. Adds its wire, which starts at its node,
+ * to `routes`.
+ */
+export function layoutClient(
+  client: Client,
+  caption: ReaderCaption | null,
+  store: StoreContext,
+  routes: Map<string, readonly Point[]>,
+): Mark[] {
+  const { geometry, show, figureTexts, bounds, fontSize, footY } = store;
+  const { nodes, r, hasClientsBeside } = geometry;
   const { id, writes, key } = client;
   const node = nodes.find(({ name }) => name === client.node);
-  const layer = writes ? 'writers' : 'readers';
-  if (node === undefined || !show.has(layer)) return [];
+  if (node === undefined) return [];
   const name = `${writes ? 'put' : 'get'} ${key}`;
   const width = Math.min(
     bounds.width / 3,
@@ -42,10 +56,11 @@ export function layoutClient(
   const isLeft = isClientLeft(client, nodes, bounds);
   const inward = isLeft ? 1 : -1;
   const port = { x: node.x - inward * r, y: node.y };
-  const wireX = node.x - inward * Math.min(3.8 * fontSize, 0.62 * store.geometry.slotWidth);
+  const wireX = node.x - inward * Math.min(3.8 * fontSize, 0.62 * geometry.slotWidth);
   // The box sits under its wire if its result still fits into its half.
   const corner = isLeft ? bounds.x : bounds.x + bounds.width;
-  const slack = bounds.width / (store.clients[1] ? 2 : 1) - width - 10 * fontSize;
+  const slack =
+    bounds.width / (store.clients[1] || show.has('sites') ? 2 : 1) - width - 10 * fontSize;
   const edge = corner + inward * Math.max(0, Math.min(slack, Math.abs(wireX - corner) - width / 2));
   // A client that runs on the server itself touches it, with no wire in between.
   const runsOnServer = show.has('aboard') && node === nodes[0];
@@ -66,10 +81,6 @@ export function layoutClient(
     ? [port, { x: outside + inward * width, y: port.y }]
     : [port, { x, y: port.y }, { x, y: box.y }];
   routes.set(id, route);
-  const hasNewResponse = store.arrivedMessages.some(
-    ({ type, to }) => type === 'Response' && to === id,
-  );
-  const caption = getClientCaption(client, { figureTexts, at, hasNewResponse, show });
   const result = caption === null ? '' : [caption.heading, ...caption.lines].join(' ');
   const label = figureTexts.clientAt(figureTexts[writes ? 'writer' : 'reader'], node.name, result);
   const entity = 'event' in client ? `event/${client.event}` : id;
@@ -77,18 +88,21 @@ export function layoutClient(
     createLinkMark({ id: `${id} link`, route, tone: 'ink' }, 0.6 * fontSize),
     createClientMark({ id, entity, name, label }, box, fontSize),
   ];
-  if (caption === null) return assignLayer(layer, marks);
-  const { tone, heading, lines } = caption;
+  if (caption === null) return marks;
+  const { tone, icon, heading, lines, layer: tagLayer = '' } = caption;
   const tag: TagItem = {
-    ...{ id: `${id} result`, text: heading, tone },
-    ...(tone !== 'ink' && { isSolid: true, ...(slack > 0 && { icon: RESULT_ICONS[tone] }) }),
+    ...{ id: `${id} result`, layer: tagLayer, text: heading, tone },
+    ...(tone !== 'ink' && {
+      isSolid: true,
+      ...(slack > 0 && { icon: icon ?? RESULT_ICONS[tone] }),
+    }),
   };
   const size = measureTag(tag, fontSize);
   const beside = isAlignedWithNode
     ? { x: outside, y: box.y - 1.05 * fontSize }
     : { x: edge + inward * (width + 0.5 * fontSize), y: box.y + fontSize };
   const style = isLeft ? '' : 'right';
-  return assignLayer(layer, [
+  return [
     ...marks,
     tone === 'ink'
       ? createLabelMark({ ...tag, style: `${style} strong` }, beside, 1.1 * fontSize)
@@ -106,11 +120,11 @@ export function layoutClient(
       fontSize,
       bounds.width / 2,
     ),
-  ]);
+  ];
 }
 
 export function isClientLeft(
-  client: ReaderView,
+  client: Client,
   nodes: StoreContext['geometry']['nodes'],
   { x, width }: Area,
 ): boolean {

@@ -10,10 +10,10 @@ export interface PlacedNode extends LaneNodeView, Point {
   readonly outward: number;
 }
 
-export interface StoreGeometry {
-  readonly nodes: readonly PlacedNode[];
+export interface StoreGeometry<Node extends Point = PlacedNode> {
+  readonly nodes: readonly Node[];
   /** The sides of a partition, or else the regions, from left to right. */
-  readonly plates: readonly (Area & { readonly nodes: readonly PlacedNode[] })[];
+  readonly plates: readonly (Area & { readonly nodes: readonly Node[] })[];
   /** The x of the gap after each plate but the last. */
   readonly gaps: readonly number[];
   readonly slotWidth: number;
@@ -43,6 +43,13 @@ export function placeStores(count: number, bounds: Area, width: number, height: 
 export function groupNodes({ nodes, regions }: LaneView): LaneNodeView[][] {
   const findRegion = (name: string) => regions?.find((all) => all.includes(name));
   return groups(nodes, ({ side, name }) => side || findRegion(name)).map(([, group]) => group);
+}
+
+/** The sides of a partition, or else the sites, with the first site's nodes first. */
+export function groupBySite({ nodes, sites = [] }: LaneView): LaneNodeView[][] {
+  const findSite = ({ name }: LaneNodeView) => sites.findIndex((site) => site.nodes.includes(name));
+  const ordered = nodes.toSorted((a, b) => findSite(a) - findSite(b));
+  return groups(ordered, (node) => node.side || findSite(node)).map(([, group]) => group);
 }
 
 /**
@@ -100,7 +107,11 @@ export function placeNodes(
 const BEND_SEGMENTS = 8;
 
 /** The wire between two nodes, which their messages follow. */
-export function getWireRoute(a: Point, b: Point, { nodes, r, arcHeight }: StoreGeometry): Point[] {
+export function getWireRoute(
+  a: Point,
+  b: Point,
+  { nodes, r, arcHeight }: StoreGeometry<Point>,
+): Point[] {
   const isBetween = ({ x }: Point) => (x - a.x) * (x - b.x) < 0;
   if (arcHeight === undefined || !nodes.some(isBetween)) return getLinkRoute(a, b, r);
   const bend = Math.sign(b.x - a.x) * 1.5 * arcHeight;

@@ -4,18 +4,28 @@
  * layers.
  */
 
+import { mean } from 'd3-array';
 import { runsMajority } from '../../../diagnosis/majority';
 import { isElectedByMajority } from '../../../sim/databases/settings';
 import { isConfirmation } from '../../../sim/databases/tellingMessages';
-import { type Area, area } from '../../../viz/geometry';
-import { createKitMark } from '../../../viz/kit/kitMark';
-import { createLabelMark } from '../../../viz/kit/label';
-import { createLinkMark } from '../../../viz/kit/link';
-import { createMemberMark } from '../../../viz/kit/member';
+import { area, clamp } from '../../../viz/geometry';
+import { createLabelMark, type LabelItem } from '../../../viz/kit/label';
 import { createTagMark, measureTag, type TagItem } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
 import { measureText } from '../../../viz/text';
 import { formatSpan } from '../laneSummary';
+import {
+  BEHIND_ICON_SPACE,
+  CAPTION_OVERHANG,
+  createCutLine,
+  createPlate,
+  createPlateHeading,
+  createReplica,
+  createWire,
+  formatValue,
+  getValueStyle,
+  layoutCaptions,
+} from './replicaMarks';
 import { getWireRoute, type PlacedNode } from './storeGeometry';
 import {
   findFitting,
@@ -25,35 +35,36 @@ import {
   type StoreContext,
 } from './storeMarks';
 
-const WIRE = { maxFontSize: 16, idleOpacity: 0.6 };
 const CUT_TAG_MARGIN = 2;
 /** The padding of "leader" or "primary" inside a cylinder, both sides together. */
 const TITLE_PADDING = 6;
-/** A caption may be this many times as wide as its node's slot. */
-const CAPTION_OVERHANG = 1.1;
-
-const BEHIND_STYLE = { style: 'middle strong tone', tone: 'stale', icon: 'warning' } as const;
 
 // These lengths are multiples of the font size.
-const PLATE = { radius: 0.6, headingX: 0.7, headingY: 1.1 };
-const CAPTION = { firstOffset: 0.8, lineHeight: 1.35 };
 const MIN_SLOT_FOR_TAG = { oval: 7.5, row: 11 };
 const MIN_RADIUS_FOR_TITLE = 1.8;
 
-/** Draws a background rectangle (a "plate") behind each region or each side of a partition. */
+/** Draws a background rectangle (a "plate") behind each site, region or side of a partition. */
 export function layoutPlates(store: StoreContext): Mark[] {
-  const { lane, geometry, show, figureTexts, fontSize } = store;
+  const { lane, geometry, show, lang, figureTexts, fontSize } = store;
   const total = lane.nodes.length;
   const electsByMajority = isElectedByMajority(lane.protocol);
   return geometry.plates.flatMap(({ nodes, ...bounds }, i) => {
     const side = nodes[0]?.side ?? '';
     const running = nodes.filter(({ status }) => status === 'running').length;
-    const hasQuorum = electsByMajority && side !== '' && runsMajority(nodes, total);
+    const site = show.has('sites') ? findSite(nodes, store) : undefined;
+    const hasQuorum = !site && electsByMajority && side !== '' && runsMajority(nodes, total);
     const id = `${lane.id} plate ${i}`;
     const tone = getStoreTone(lane);
     const plainFill = show.has('details') ? 'panel' : 'card';
-    const body = { radius: PLATE.radius * fontSize, fill: hasQuorum ? 'wash' : plainFill } as const;
-    const plate = createKitMark('frame', { id }, tone, bounds, { body });
+    const plate = createPlate({ id, tone, fill: hasQuorum ? 'wash' : plainFill }, bounds, fontSize);
+    if (site) {
+      const item = { id: `${id} heading`, text: site.name[lang], style: 'strong' };
+      const heading = createPlateHeading(item, bounds, fontSize);
+      // A site's name stands over its nodes.
+      const left = (mean(nodes, ({ x }) => x) ?? 0) - heading.width / 2;
+      const x = clamp(left, heading.x, bounds.x + bounds.width - heading.width);
+      return [plate, { ...heading, x }];
+    }
     if (geometry.plates.length === 1 || !show.has('headings')) return plate;
     const name = side ? figureTexts.side(side) : figureTexts.region(i + 1);
     const verdict = electsByMajority ? `: ${figureTexts.quorum(hasQuorum)}` : '';
@@ -64,17 +75,31 @@ export function layoutPlates(store: StoreContext): Mark[] {
     const candidates = side ? [...longHeadings, name, side] : [name, String(i + 1)];
     const text = findFitting(candidates, fontSize, bounds.width - fontSize, 'strong');
     const style = hasQuorum ? 'strong tone' : 'strong quiet';
-    const at = { x: bounds.x + PLATE.headingX * fontSize, y: bounds.y + PLATE.headingY * fontSize };
-    return [plate, createLabelMark({ id: `${id} heading`, text, style, tone }, at, fontSize)];
+    return [
+      plate,
+      createPlateHeading({ id: `${id} heading`, text, style, tone }, bounds, fontSize),
+    ];
   });
 }
 
-export function layoutWires({ lane, network, geometry, texts, fontSize }: StoreContext): Mark[] {
+/** The site that has exactly these nodes. */
+function findSite(nodes: readonly PlacedNode[], { lane }: StoreContext) {
+  return lane.sites?.find(
+    (site) =>
+      site.nodes.length === nodes.length && nodes.every(({ name }) => site.nodes.includes(name)),
+  );
+}
+
+export function layoutWires(store: StoreContext): Mark[] {
+  const { lane, network, geometry, texts, show } = store;
+  const hasTrips = show.has('sites') && show.has('trips');
   const { nodes, gaps } = geometry;
   const pairs = nodes.flatMap((a, i) => nodes.slice(i + 1).map((b) => [a, b] as const));
   return pairs.flatMap(([a, b]) => {
     // Machines without a replica talk only to the server.
     if (a.role === 'gateway' && b.role === 'gateway') return [];
+    // A read's round trips take the room of the wires that rise over a node.
+    if (hasTrips && getWireRoute(a, b, geometry).length > 2) return [];
     const ends = [a.name, b.name].sort();
     const [first = '', second = ''] = ends;
     const isApart = a.side !== b.side;
@@ -88,24 +113,14 @@ export function layoutWires({ lane, network, geometry, texts, fontSize }: StoreC
       id: `${lane.id} link ${first}-${second}`,
       entity: `link/${first}-${second}`,
       label: texts.strip.link(first, second, isCut),
-      route: getWireRoute(a, b, geometry),
       state: isIdle ? 'unused' : stateInUse,
     } as const;
-    return {
-      ...createLinkMark(link, Math.min(WIRE.maxFontSize, fontSize)),
-      opacity: isIdle ? WIRE.idleOpacity : 1,
-    };
-  });
-}
-
-export function createCutLine(id: string, line: Area, isHealed = false): Mark {
-  return createKitMark('link', { id }, isHealed ? 'muted' : 'fail', line, {
-    parts: [{ path: `M0 0V${line.height}`, stroke: 'tone', strokeWidth: 3, dash: '6 5' }],
+    return createWire(link, [a, b], store);
   });
 }
 
 /** Draws a dashed line and a tag between the sides of a partition. */
-export function layoutCuts({ lane, geometry, figureTexts, fontSize }: StoreContext): Mark[] {
+export function layoutCuts({ lane, geometry, show, figureTexts, fontSize }: StoreContext): Mark[] {
   const [plate] = geometry.plates;
   // Nodes have a side only during a partition.
   if (!plate?.nodes[0]?.side) return [];
@@ -126,8 +141,9 @@ export function layoutCuts({ lane, geometry, figureTexts, fontSize }: StoreConte
     y: plate.y + plate.height - height - CUT_TAG_MARGIN,
   };
   const hasRoomForTag =
+    !show.has('sites') &&
     geometry.slotWidth >
-    MIN_SLOT_FOR_TAG[geometry.arcHeight === undefined ? 'oval' : 'row'] * fontSize;
+      MIN_SLOT_FOR_TAG[geometry.arcHeight === undefined ? 'oval' : 'row'] * fontSize;
   return hasRoomForTag ? [...lines, createTagMark(tag, at, fontSize)] : lines;
 }
 
@@ -173,22 +189,13 @@ export function layoutNode(
   const role = getDrawnRole(node, isOutsider, store);
   const title = getLeaderTitle(node, store);
   const note = fitsInCylinder(title, store) ? title : '';
-  const member = {
-    id,
-    name,
-    role,
-    label: describeNode(node, store),
-    note,
-    badge: 'low' as const,
-    tone,
-  };
-  const bounds = area(x - radius, y - radius, 2 * radius, 2 * radius);
+  const member = { id, name, role, label: describeNode(node, store), note, tone };
   const pause = { id: `${id} paused`, text: '', icon: 'pause', tone: 'ink' } as const;
   const topLeft = { x: x - radius - fontSize, y: y - radius };
   return [
-    { ...createMemberMark(member, bounds, fontSize), state: role },
+    createReplica(member, node, store),
     ...(status === 'paused' ? [createLabelMark(pause, topLeft, fontSize)] : []),
-    ...layoutCaptions(node, isOutsider, store),
+    ...layoutCaptions(listCaptions(node, isOutsider, store), node, store),
   ];
 }
 
@@ -229,16 +236,15 @@ function isBehind({ values }: PlacedNode, { lane, register, show }: StoreContext
   return held < writes.findLastIndex(({ heard }) => heard?.outcome === 'ok');
 }
 
-function layoutCaptions(node: PlacedNode, isOutsider: boolean, store: StoreContext): Mark[] {
-  const { lane, geometry, fontSize } = store;
-  const { id, name, x, y, outward } = node;
+function listCaptions(node: PlacedNode, isOutsider: boolean, store: StoreContext): LabelItem[] {
+  const { lane } = store;
+  const { id, name } = node;
   const remarkStyle = lane.clocks?.[name] ? 'middle strong no' : 'middle quiet';
-  const captions = [
+  return [
     {
       id: `${id} value`,
       layer: 'values',
-      style: 'middle strong',
-      ...(isBehind(node, store) && BEHIND_STYLE),
+      ...getValueStyle(isBehind(node, store)),
       text: getValue(node, isOutsider, store),
     },
     {
@@ -254,15 +260,6 @@ function layoutCaptions(node: PlacedNode, isOutsider: boolean, store: StoreConte
       text: getSecondLine(node, store),
     },
   ].filter(({ text }) => text !== '');
-  return captions.map((caption, line) => {
-    const distance = geometry.r + (CAPTION.firstOffset + CAPTION.lineHeight * line) * fontSize;
-    return createLabelMark(
-      caption,
-      { x, y: y + outward * distance },
-      fontSize,
-      CAPTION_OVERHANG * geometry.slotWidth + ('icon' in caption ? 1.5 * fontSize : 0),
-    );
-  });
 }
 
 /**
@@ -271,7 +268,7 @@ function layoutCaptions(node: PlacedNode, isOutsider: boolean, store: StoreConte
  * the write.
  */
 function getValue(node: PlacedNode, isOutsider: boolean, store: StoreContext): string {
-  const { show, arrivedMessages, register, geometry, fontSize } = store;
+  const { show, arrivedMessages, register, fontSize } = store;
   if (show.has('copies') && !isOutsider) {
     // A node has the write if it has confirmed it, or if it received the client's request itself.
     const hasWrite = arrivedMessages.some((flight) =>
@@ -283,9 +280,8 @@ function getValue(node: PlacedNode, isOutsider: boolean, store: StoreContext): s
   }
   const value = isOutsider ? node.hinted?.[0] : formatSiblings(node.values) || '–';
   if (!show.has('values') || value === undefined) return '';
-  const full = `${register}=${value}`;
-  const gap = node.values.length > 1 ? fontSize : 0;
-  return measureText(full, fontSize, 'strong') + gap < geometry.slotWidth ? full : value;
+  const gap = show.has('sites') ? BEHIND_ICON_SPACE : Number(node.values.length > 1);
+  return formatValue(register, value, store, gap * fontSize);
 }
 
 /**

@@ -16,14 +16,16 @@ import { createBoxMark } from '../../../viz/kit/box';
 import type { Mark } from '../../../viz/marks';
 import { asMoveTarget, createMoveHandle, createPickHandle } from '../moveHandles';
 import type { Board, BoardInput, LevelCanvas, PictureInput, RoleContext } from '../roleView';
+import { getReplicaArea } from './quorumSets';
 import { replicaLevelTexts } from './replicaTexts';
 import { layoutRun } from './runFrame';
 import { createRunStage, getResultTone, getShownResult, type RunStage } from './runStage';
 
 const GAP = 5;
 const RESULTS = { height: 22, count: 4, narrowFontSize: 12, wideFontSize: 13 };
-/** From the edge of a replica to the center of its handle. */
-const HANDLE_GAP = { wide: 50, narrow: 25 };
+/** From the center of the student's replica to that of a handle beside it. */
+const HANDLE_REACH = { wide: 78, narrow: 45 };
+const PICK_DROP = 22;
 const RESULT_ICONS = {
   answered: 'check',
   fresh: 'check',
@@ -126,14 +128,14 @@ function getTitle({ scenario, lang }: Context, stage: RunStage): string {
   return stage.hasOcean ? texts.farSite : '';
 }
 
-function getHandleGap({ isWide }: RunStage): number {
-  return isWide ? HANDLE_GAP.wide : HANDLE_GAP.narrow;
+function getHandleReach({ isWide }: RunStage): number {
+  return isWide ? HANDLE_REACH.wide : HANDLE_REACH.narrow;
 }
 
 /** Each handle sits on the wire that its message takes. */
 function layoutAnswerMoves(stage: RunStage, turn: Turn): Mark[] {
-  const { run, texts, own, size } = stage;
-  const reach = size / 2 + getHandleGap(stage);
+  const { run, texts, own } = stage;
+  const reach = getHandleReach(stage);
   return [
     createMoveHandle(
       turn,
@@ -150,21 +152,21 @@ function layoutAnswerMoves(stage: RunStage, turn: Turn): Mark[] {
 
 /** The farthest picked peer can be dropped again, and every peer beyond it can be picked. */
 function layoutPicks(stage: RunStage, turn: Turn): Mark[] {
-  const { run, texts, own, size, peerSize, awaited } = stage;
+  const { run, texts, own, awaited } = stage;
   const count = awaited.length + 1;
   const picks = run.peers.flatMap(({ name }, i): Mark | [] => {
     const copies = i + 2;
     if (copies < count || !turn.options.includes(String(copies))) return [];
     const isPicked = copies === count;
-    const { x, y } = stage.getPlace(name);
+    const { y, height } = getReplicaArea(stage, name);
     const item = { pick: String(copies), label: texts.pickLabel(name), text: '', isPicked };
-    const center = { x: x + peerSize / 2 + HANDLE_GAP.narrow, y };
+    const center = { x: stage.getPlace(name).x, y: y + height + PICK_DROP };
     return createPickHandle({ ...item, icon: isPicked ? 'check' : 'plus' }, center);
   });
   const read = createMoveHandle(
     turn,
     { id: 'read', option: String(count), icon: 'send', text: texts.handles.read(count) },
-    { x: own.x + size / 2 + getHandleGap(stage), y: own.y },
+    { x: own.x + getHandleReach(stage), y: own.y },
   );
   return [...picks, read];
 }

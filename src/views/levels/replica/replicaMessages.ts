@@ -9,12 +9,8 @@ import { createMessageMark, type MessageItem, measureMessage } from '../../../vi
 import type { Mark } from '../../../viz/marks';
 import { type RunStage, STORE_TONE } from './runStage';
 
-/**
- * `TIP` is the length of a message's arrowhead. `CUT_SHARE` is the fraction of a link that a
- * message leaves untraveled when a partition stops it.
- */
+/** The length of a message's arrowhead. */
 const TIP = 10;
-const CUT_SHARE = 0.28;
 
 /** A horizontal stretch on which messages travel. */
 interface Track {
@@ -38,20 +34,27 @@ export function createTravelingMessage(
   return { ...mark, origin: { x: fromX, y } };
 }
 
+/** The wire from the nearest peer to the student's replica. */
+function getCrossing({ run, own, geometry: { r }, getPlace }: RunStage): Track {
+  return { fromX: getPlace(run.peers[0]?.name ?? '').x + r, toX: own.x - r, y: own.y };
+}
+
 export function layoutPeerMessages(stage: RunStage): Mark[] {
-  const { run, read, own, junction, size, awaited } = stage;
+  const { run, read, own, geometry, awaited } = stage;
   if (read.required === null || read.required === 1) return [];
+  const { r, arcHeight = 0, gaps, slotWidth } = geometry;
   if (stage.isCounting)
     return run.peers
       .filter(({ name, state }) => state === 'counted' || awaited.includes(name))
       .map((peer) => {
-        const { x, y } = stage.getPlace(peer.name);
-        const track = { fromX: stage.bendX + 2 * TIP, toX: x + stage.peerSize / 2, y };
-        return createExchange(stage, peer, track);
+        const { x } = stage.getPlace(peer.name);
+        const [fromX, toX] = [x + slotWidth / 2, x - slotWidth / 2];
+        return createExchange(stage, peer, { fromX, toX, y: own.y - r - arcHeight });
       });
   const peer = run.peers.find(({ state }) => state === 'counted') ?? run.peers[0];
-  const toX = junction.x + (stage.isCut ? CUT_SHARE * (own.x - junction.x) : 0);
-  return peer ? [createExchange(stage, peer, { fromX: own.x - size / 2, toX, y: own.y })] : [];
+  const { fromX: peerX, toX: ownX, y } = getCrossing(stage);
+  const toX = stage.isCut ? (gaps[0] ?? peerX) : peerX;
+  return peer ? [createExchange(stage, peer, { fromX: ownX, toX, y })] : [];
 }
 
 /** The question on its way out along `track`, or the reply that has come back. */

@@ -1,150 +1,142 @@
 /** Draws one read in one run of a replica's level: the peers, the student's replica and the users. */
 
+import { pairs } from 'd3-array';
 import type { PicturePeer } from '../../../scenario/levels/roles/replica';
-import { area, type Point } from '../../../viz/geometry';
-import { createKitMark } from '../../../viz/kit/kitMark';
-import { createLabelMark } from '../../../viz/kit/label';
+import { area } from '../../../viz/geometry';
+import type { LabelItem } from '../../../viz/kit/label';
 import { createLinkMark } from '../../../viz/kit/link';
-import { createLogEntryMark, createMemberMark, measureLogEntry } from '../../../viz/kit/member';
 import { createMessageMark } from '../../../viz/kit/message';
 import type { Mark } from '../../../viz/marks';
-import { createCutLine } from '../../databases/stores/storeNetwork';
+import {
+  BEHIND_ICON_SPACE,
+  createCutLine,
+  createPlate,
+  createPlateHeading,
+  createReplica,
+  createWire,
+  formatValue,
+  getValueStyle,
+  layoutCaptions,
+} from '../../databases/stores/replicaMarks';
 import { layoutStoreUsers } from '../storeUsers';
-import { layoutOcean, layoutStopwatch, layoutWrite } from './oceanRace';
+import { createDistance, layoutStopwatch, layoutWrite } from './oceanRace';
 import { layoutReadSet, layoutWriteSet } from './quorumSets';
 import { layoutPeerMessages } from './replicaMessages';
 import { getResultTone, getShownResult, type RunStage, STORE_TONE } from './runStage';
 
-const PADDING = 8;
-const COPY_GAP = 4;
+const PADDING = 4;
 /** The end of a transition, when a traveling message has landed. */
 const ON_ARRIVAL = [0.9, 1] as const;
-/** Where a partition crosses the wire from the peers. */
-const CUT_SHARE = 0.2;
-const CUT_GAP = 16;
 
 export function layoutRun(stage: RunStage, title: string, player: string): Mark[] {
-  const { run, texts, bounds, own, size, fontSize, hasOcean } = stage;
-  const ownValue = run.write?.progress === 1 ? run.write.value : run.own.value;
-  const ownCopy = {
-    ...createCopy(stage, run.own.name, ownValue),
-    ...(ownValue !== run.own.value && { timeSpan: ON_ARRIVAL }),
-  };
+  const { run, bounds, geometry, fontSize, hasOcean, isCounting } = stage;
   return [
-    createKitMark('frame', { id: `${run.lane}/frame` }, 'muted', bounds, {
-      body: { radius: PADDING, fill: 'card', stroke: 'rule', strokeWidth: 1 },
-    }),
-    ...(hasOcean ? [...layoutOcean(stage), ...layoutStopwatch(stage)] : []),
-    createLabelMark(
-      { id: `${run.lane}/title`, text: title, style: 'strong' },
-      { x: bounds.x + PADDING, y: bounds.y + fontSize },
-      fontSize,
-      bounds.width - 2 * PADDING,
+    ...geometry.plates.map((plate, i) =>
+      createPlate(
+        { id: `${run.lane}/plate/${i}`, tone: STORE_TONE, fill: 'card' },
+        plate,
+        fontSize,
+      ),
     ),
-    ...(stage.isCounting ? layoutReadSet(stage) : []),
+    createPlateHeading({ id: `${run.lane}/title`, text: title, style: 'strong' }, bounds, fontSize),
+    ...(isCounting ? layoutReadSet(stage) : []),
     ...layoutWires(stage),
-    ...(stage.isCounting ? layoutWriteSet(stage) : []),
+    ...(isCounting ? layoutWriteSet(stage) : []),
     ...run.peers.flatMap((peer) => layoutPeer(stage, peer)),
-    createMemberMark(
-      {
-        id: `${run.lane}/node/${run.own.name}`,
-        label: texts.youLabel,
-        name: run.own.name,
-        role: 'follower',
-        tone: STORE_TONE,
-      },
-      centerSquare(own, size),
-      fontSize,
-    ),
-    createLabelMark(
-      { id: `${run.lane}/you`, text: player, style: 'middle strong' },
-      { x: own.x, y: own.y - size / 2 - 0.8 * fontSize },
-      fontSize,
-    ),
-    { ...ownCopy, x: own.x - ownCopy.width / 2, y: own.y + size / 2 + COPY_GAP },
+    ...layoutOwnReplica(stage, player),
     ...layoutUsers(stage),
     ...layoutPeerMessages(stage),
-    ...(hasOcean ? layoutWrite(stage) : []),
+    ...(hasOcean ? [createDistance(stage), ...layoutStopwatch(stage), ...layoutWrite(stage)] : []),
   ];
 }
 
-function centerSquare({ x, y }: Point, size: number) {
-  return area(x - size / 2, y - size / 2, size, size);
-}
-
+/** Draws the wires of the student's replica, and those between neighboring peers. */
 function layoutWires(stage: RunStage): Mark[] {
-  const { run, texts, own, users, junction, awaited, isCut, isVeiled } = stage;
-  const branches = run.peers.map(({ name, state, roundTripMillis }) => {
-    const place = stage.getPlace(name);
-    return createLinkMark({
+  const { run, texts, own, users, geometry, bounds, awaited, isCut, isVeiled } = stage;
+  const ownWires = run.peers.toReversed().map(({ name, state, roundTripMillis }) => {
+    const stateInUse = state === 'cut' && !isVeiled ? 'cut' : 'healthy';
+    const wire = {
       id: `${run.lane}/link/${name}`,
-      label: texts.roundTrip(name, roundTripMillis),
-      route: [place, { x: stage.bendX, y: place.y }, junction],
-      state: state === 'cut' && !isCut && !isVeiled ? 'cut' : 'healthy',
+      label: isCut ? texts.cutLabel : texts.roundTrip(name, roundTripMillis),
+      state: isCut ? 'unused' : stateInUse,
       tone: state === 'counted' || awaited.includes(name) ? STORE_TONE : undefined,
-    });
+    } as const;
+    return createWire(wire, [stage.getPlace(name), own], stage);
   });
-  const cutX = junction.x + CUT_SHARE * (own.x - junction.x);
-  const cut = area(cutX, own.y - 0.9 * stage.size, 0, 1.9 * stage.size);
-  const cutGap = Math.min(CUT_GAP, (cutX - junction.x) / 2);
-  const farEnd = createLinkMark({
-    id: `${run.lane}/link/far`,
-    route: [junction, { x: cutX - cutGap, y: own.y }],
-  });
-  const hasCounted = run.peers.some(({ state }) => state === 'counted');
+  const peerWires = pairs(geometry.nodes.slice(0, -1)).map(([a, b]) =>
+    createWire({ id: `${run.lane}/link/${a.name}-${b.name}` }, [a, b], stage),
+  );
+  // A partition's line begins under the title.
+  const top = bounds.y + 2 * stage.fontSize;
+  const bottom = bounds.y + (geometry.plates[0]?.height ?? 0);
+  const cuts = geometry.gaps.map((x) =>
+    createCutLine(`${run.lane}/partition`, area(x, top, 0, bottom - top)),
+  );
+  const route = [own.x + geometry.r, users.x - (stage.isWide ? 36 : 14)].map((x) => ({
+    x,
+    y: own.y,
+  }));
   return [
-    ...branches,
-    createLinkMark({
-      id: `${run.lane}/link/trunk`,
-      route: [isCut ? { x: cutX + cutGap, y: own.y } : junction, own],
-      tone: hasCounted ? STORE_TONE : undefined,
-      ...(isCut && { label: texts.cutLabel }),
-    }),
-    ...(isCut ? [farEnd, createCutLine(`${run.lane}/partition`, cut)] : []),
-    createLinkMark({
-      id: `${run.lane}/link/users`,
-      route: [own, { x: users.x - (stage.isWide ? 36 : 14), y: users.y }],
-    }),
+    ...peerWires,
+    ...ownWires,
+    ...(isCut ? cuts : []),
+    createLinkMark({ id: `${run.lane}/link/users`, route }),
   ];
 }
 
-/** A replica's copy, not yet placed. A null value is hidden from the student. */
-function createCopy(stage: RunStage, name: string, value: string | null): Mark {
-  const { run, read, texts, fontSize, isVeiled, isWide } = stage;
+/** A replica's value. Null is hidden from the student. */
+function describeValue(stage: RunStage, name: string, value: string | null): LabelItem {
+  const { run, read, texts, isVeiled, fontSize } = stage;
   const id = `${run.lane}/copy/${name}`;
-  if (value === null) {
-    const hidden = { id, label: texts.unknownCopy(name), text: '?', state: 'inactive' } as const;
-    return createLogEntryMark(hidden, measureLogEntry('?', fontSize), fontSize);
-  }
+  if (value === null)
+    return { id, label: texts.unknownCopy(name), text: '?', style: 'middle quiet' };
   const pair = `${read.key}=${value}`;
-  const text = isWide ? pair : value;
   const isJudged = !isVeiled || getShownResult(stage) === 'fresh';
   const isStale = isJudged && value !== run.latest;
   const label = isJudged ? texts.copyLabel(name, pair, !isStale) : `${name}: ${pair}`;
-  const item = { id, label, text, state: 'committed', tone: isStale ? 'stale' : 'etcd' } as const;
-  return createLogEntryMark(item, measureLogEntry(text, fontSize), fontSize);
+  const text = formatValue(read.key, value, stage, BEHIND_ICON_SPACE * fontSize);
+  return { id, label, text, ...getValueStyle(isStale) };
+}
+
+/** The value has a body, because the student can drag it to the users. */
+function layoutOwnReplica(stage: RunStage, player: string): Mark[] {
+  const { run, texts, own } = stage;
+  const { name } = own;
+  const value = run.write?.progress === 1 ? run.write.value : run.own.value;
+  const item = { id: `${run.lane}/node/${name}`, label: texts.youLabel, name };
+  const you = {
+    id: `${run.lane}/you`,
+    text: player,
+    style: 'middle strong tone',
+    tone: STORE_TONE,
+  } as const;
+  const captions = layoutCaptions([describeValue(stage, name, value), you], own, stage);
+  return [
+    createReplica({ ...item, role: 'follower', tone: STORE_TONE }, own, stage),
+    ...captions.map((mark): Mark => {
+      if (mark.key === you.id) return { ...mark, y: mark.y + PADDING };
+      const body = { radius: 3, fill: 'card' } as const;
+      return { ...mark, body, ...(value !== run.own.value && { timeSpan: ON_ARRIVAL }) };
+    }),
+  ];
 }
 
 function layoutPeer(stage: RunStage, { name, value, state }: PicturePeer): Mark[] {
-  const { run, texts, peerSize, fontSize } = stage;
+  const { run, texts } = stage;
   const place = stage.getPlace(name);
   const isHidden = stage.isVeiled && state !== 'counted';
   const isPicked = stage.awaited.includes(name);
   const isLeftOut = stage.isCounting ? !isPicked && state !== 'counted' : isHidden;
-  const copy = createCopy(stage, name, isHidden ? null : value);
+  const replica = {
+    id: `${run.lane}/node/${name}`,
+    label: isHidden ? texts.unknownCopy(name) : texts.peerLabels[state](name),
+    name,
+    role: state === 'down' && !isHidden ? 'down' : 'follower',
+    tone: isLeftOut ? 'muted' : STORE_TONE,
+  } as const;
   return [
-    createMemberMark(
-      {
-        id: `${run.lane}/node/${name}`,
-        label: isHidden ? texts.unknownCopy(name) : texts.peerLabels[state](name),
-        name,
-        role: state === 'down' && !isHidden ? 'down' : 'follower',
-        tone: isLeftOut ? 'muted' : STORE_TONE,
-      },
-      centerSquare(place, peerSize),
-      fontSize,
-    ),
-    { ...copy, x: place.x - peerSize / 2 - COPY_GAP - copy.width, y: place.y - copy.height / 2 },
+    createReplica(replica, place, stage),
+    ...layoutCaptions([describeValue(stage, name, isHidden ? null : value)], place, stage),
   ];
 }
 
@@ -175,6 +167,6 @@ function layoutUsers(stage: RunStage): Mark[] {
     { x: users.x, y: users.y - 2.7 * fontSize, direction: { x: 0, y: 1 } },
     fontSize,
   );
-  const x = Math.min(message.x, bounds.x + bounds.width - message.width - COPY_GAP);
+  const x = Math.min(message.x, bounds.x + bounds.width - message.width - PADDING);
   return [...people, { ...message, x, origin: isAnswered ? own : users }];
 }

@@ -1,24 +1,25 @@
 /**
- * Computes positions for one simulated read in the levels in which the student plays a database
- * replica: the peers at the left, then the student's (`own`) replica, then the users. Also chooses
- * the result to show for the read, and its color.
+ * Places one simulated read in the levels in which the student plays a database replica. The
+ * replicas stand in a store's usual row, from the farthest peer to the student's own, and the users
+ * at its end. Also chooses the result to show for the read, and its color.
  */
 
 import { isHarmful } from '../../../scenario/levels/roles/readNeeds';
 import type { PictureRead, PictureRun } from '../../../scenario/levels/roles/replica';
 import type { Area, Point } from '../../../viz/geometry';
 import type { Tone } from '../../../viz/marks';
+import { splitStack } from '../../../viz/stack';
+import type { StoreGeometry } from '../../databases/stores/storeGeometry';
+import { placeRow } from '../../databases/stores/storeRows';
 import type { ReplicaLevelTexts } from './replicaTexts';
 
 /** Cassandra's color in the picture of a partition. */
 export const STORE_TONE = 'w5';
-export const STOPWATCH_HEIGHT = 58;
-const TITLE_HEIGHT = 24;
-const MAX_PEER_PITCH = 96;
-/** `peerX` is measured from the left edge, and `ownX` and `usersX` from the right edge. */
+const HEIGHTS = { stopwatch: 58, picks: 64 };
+/** `ownX` and `usersX` are measured from the right edge. `lead` is the way to the student's site. */
 const LAYOUTS = {
-  wide: { fontSize: 14, size: 52, peerX: 132, bend: 30, fork: 56, ownX: 206, usersX: 52 },
-  narrow: { fontSize: 12, size: 38, peerX: 63, bend: 20, fork: 32, ownX: 136, usersX: 34 },
+  wide: { fontSize: 14, peerX: 56, lead: 90, ownX: 212, usersX: 52 },
+  narrow: { fontSize: 12, peerX: 25, lead: 60, ownX: 136, usersX: 34 },
 };
 
 interface ShownRun {
@@ -32,52 +33,54 @@ interface RunInput extends ShownRun {
   readonly texts: ReplicaLevelTexts;
   readonly bounds: Area;
   readonly isWide: boolean;
-  /** The student picks how many peers to wait for, so each has a wire of its own. */
+  /** The student picks how many peers to wait for, and all replicas share a plate. */
   readonly isCounting: boolean;
   readonly hasOcean: boolean;
   /** The peers that the student has picked. */
   readonly awaited: readonly string[];
 }
 
+export type PlacedReplica = Point & { readonly name: string; readonly outward: number };
+
 export interface RunStage extends RunInput {
   readonly fontSize: number;
-  readonly size: number;
-  readonly peerSize: number;
-  readonly own: Point;
+  readonly geometry: StoreGeometry<PlacedReplica>;
+  readonly stopwatch: Area;
+  readonly own: PlacedReplica;
   readonly users: Point;
-  /** The peers' wires bend at `bendX`, and meet at `junction`. */
-  readonly bendX: number;
-  readonly junction: Point;
   /** No peer can be reached. */
   readonly isCut: boolean;
-  getPlace(peer: string): Point;
+  getPlace(peer: string): PlacedReplica;
 }
 
 export function createRunStage(input: RunInput): RunStage {
   const { run, bounds, isWide, isCounting, hasOcean } = input;
-  const { fontSize, size, ...offsets } = LAYOUTS[isWide ? 'wide' : 'narrow'];
-  const height = bounds.height - TITLE_HEIGHT - (hasOcean ? STOPWATCH_HEIGHT : 0);
-  const middle = bounds.y + TITLE_HEIGHT + height / 2;
+  const { fontSize, peerX, lead, ownX, usersX } = LAYOUTS[isWide ? 'wide' : 'narrow'];
+  const [plates, stopwatch] = splitStack(bounds, [{}, hasOcean ? HEIGHTS.stopwatch : 0]);
+  const peers = run.peers.toReversed();
+  const geometry = placeRow(isCounting ? [[...peers, run.own]] : [peers, [run.own]], {
+    plates,
+    fontSize,
+    lead,
+    margins: [peerX, ownX],
+    // A low wire keeps the write that travels on it clear of the title.
+    arcHeight: hasOcean ? 1.3 * fontSize : undefined,
+    height: plates.height - (isCounting ? HEIGHTS.picks : hasOcean ? 3 * fontSize : 0),
+  });
+  const getPlace = (name: string): PlacedReplica =>
+    geometry.nodes.find((node) => node.name === name) ?? { ...plates, name, outward: 1 };
+  const own = getPlace(run.own.name);
   // The users' caption has two lines, or three in a narrow row.
-  const y = Math.min(middle, bounds.y + bounds.height - (isWide ? 4 : 5.2) * fontSize);
-  const pitch = Math.min(MAX_PEER_PITCH, height / run.peers.length);
-  const right = bounds.x + bounds.width;
-  const own = { x: right - offsets.ownX, y };
-  const peerX = bounds.x + offsets.peerX;
+  const usersY = Math.min(own.y, plates.y + plates.height - (isWide ? 4 : 5.2) * fontSize);
   return {
     ...input,
     fontSize,
-    size,
+    geometry,
+    stopwatch,
     own,
-    peerSize: Math.min(size, 0.82 * pitch),
-    users: { x: right - offsets.usersX, y },
-    bendX: isCounting ? (peerX + own.x) / 2 : peerX + offsets.bend,
-    junction: { x: isCounting ? own.x - size / 2 : peerX + offsets.fork, y },
+    getPlace,
+    users: { x: bounds.x + bounds.width - usersX, y: usersY },
     isCut: run.peers.every(({ state }) => state === 'cut'),
-    getPlace(peer) {
-      const index = run.peers.findIndex(({ name }) => name === peer);
-      return { x: peerX, y: middle + (index - (run.peers.length - 1) / 2) * pitch };
-    },
   };
 }
 

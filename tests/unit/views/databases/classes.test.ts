@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../../../src/scenario/read/yaml';
-import { layoutClasses } from '../../../../src/views/databases/classes/layoutClasses';
+import { layoutSiteLesson } from '../../../../src/views/databases/stores/layoutSiteLesson';
 import { runExperiment } from '../../../../src/worker/experiments/experimentRun';
 import { ScenePlayback } from '../../../../src/worker/lessons/sceneTiming';
 import { readScenarioFile } from '../../../support/testApp';
@@ -21,7 +21,7 @@ async function play(...choices: string[]) {
   const props = { bounds, show: new Set(show), arrivedMessages: [], variant: 'study', lang: 'en' };
   return Array.from({ length: 101 }, (_, i) => {
     const instant = film.getFrame((i / 100) * film.timing.totalMillis);
-    return layoutClasses({ ...props, instant }).marks;
+    return layoutSiteLesson({ ...props, instant }).marks;
   });
 }
 

@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../../../src/scenario/read/yaml';
 import { getRequestResult } from '../../../../src/sim/databases/measure/requestResults';
-import { layoutRequests } from '../../../../src/views/databases/requests/layoutRequests';
 import { layoutPacelcChoices } from '../../../../src/views/databases/requests/pacelcChoices';
+import { layoutSiteLesson } from '../../../../src/views/databases/stores/layoutSiteLesson';
 import { runExperiment } from '../../../../src/worker/experiments/experimentRun';
 import { ScenePlayback } from '../../../../src/worker/lessons/sceneTiming';
 import { readScenarioFile } from '../../../support/testApp';
@@ -29,7 +29,7 @@ async function play(id: string, choices: string): Promise<Record<string, string>
   const input = { scenario, seed: scenario.seed, actions: [] };
   const film = new ScenePlayback((await runExperiment(input, { lessonStep, setting })).scene, 0);
   return [...film.timing.times, Infinity].map((millis) => {
-    const { marks } = layoutRequests({
+    const { marks } = layoutSiteLesson({
       instant: film.getFrame(millis),
       bounds: { x: 0, y: 0, width: 865, height: 400 },
       show: new Set(show),
@@ -40,7 +40,7 @@ async function play(id: string, choices: string): Promise<Record<string, string>
     });
     return Object.fromEntries(
       marks.map(({ key, body, texts = [] }) => [
-        key,
+        key.replace(/^lab\/\w+\/u/, 'client '),
         (body?.fill === 'tone' ? '!' : '') +
           texts.map(({ text }) => text.replaceAll('\u00a0', ' ')).join(' | '),
       ]),
@@ -57,7 +57,7 @@ test('a linearizable read is PC/EC, and its round trips add up to its wait', asy
   expect(listChanges(frames, 'pacelc')).toEqual([undefined, 'PC/EC']);
   expect(listChanges(frames, 'choice/PA')).toEqual(['Availability | answers, maybe stale']);
   expect(frames.at(-1)).toMatchObject({
-    'site/1 result': '!81 ms',
+    'client 3 result': '!81 ms',
     'trip/toLeader': '!ask the leader: 80 ms',
     'trip/toQuorum': 'ask a quorum: 1.0 ms',
   });
@@ -67,8 +67,8 @@ test('a serializable read is PA/EL, and makes no round trip', async () => {
   const end = (await play(EARLIER_PACELC, 'serializable seoul seoul')).at(-1);
   expect(end).toMatchObject({
     pacelc: 'PA/EL',
-    'site/1 result': '!stale',
-    'site/1 reason': 'read 10',
+    'client 3 result': '!stale',
+    'client 3 detail 0': 'read 10',
   });
   expect(end).not.toHaveProperty('trip/toLeader');
 });
@@ -81,7 +81,7 @@ test.each([
   const frames = await play(EARLIER_PACELC, choices);
   expect(frames.at(-1)[key]).toBe(words);
   expect(frames[0][key]).not.toContain('!');
-  expect(frames[0]).not.toHaveProperty('site/1 result');
+  expect(frames[0]).not.toHaveProperty('client 3 result');
   expect(listChanges(frames, 'partition note')).toEqual([undefined]);
 });
 
@@ -142,7 +142,7 @@ test("the majority's write is drawn on its nodes, and then erased by a later tim
   expect(listChanges(frames, 'site/0 write')).toEqual([undefined, '!milk saved', '!milk erased']);
   expect(listChanges(frames, 'partition note').at(-1)).toBe('partition, healed');
   expect(frames.at(-1)).toMatchObject({
-    'site/0 reason': 'needs 3, reaches 3',
+    'client 1 detail 0': 'needs 3, reaches 3',
     'choice/PC': 'Safe writes | given up',
     sign: '<',
   });

@@ -1,7 +1,6 @@
 /**
- * A lesson figure (the layer `requests`): one replicated database (`lane`) across two sites, each
- * site's latest request, the CAP or PACELC trade-off that these show, and an experiment's controls.
- * A step that names two lanes has one above the other. `scale` converts the layout's units to pixels.
+ * Fits the lesson figures of a store at two sites into their box, above an experiment's controls:
+ * the layer `classes`, or else `requests`. `scale` converts the layout's units to pixels.
  */
 
 import { sum } from 'd3-array';
@@ -11,25 +10,27 @@ import { createChoiceControl, measureChoices, measureControl } from '../../../vi
 import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
 import { chooseScale } from '../../../viz/labelSize';
 import type { Mark } from '../../../viz/marks';
+import { layoutClasses } from '../classes/layoutClasses';
 import { readConsistencyObjects } from '../laneSummary';
-import { isLaneShown } from '../stores/layoutStoresFigure';
-import type { FigureInput } from '../stores/storeMarks';
-import { layoutTradeoff } from './layoutTradeoff';
+import { layoutTradeoff } from '../requests/layoutTradeoff';
+import { isLaneShown } from './layoutStoresFigure';
+import type { FigureInput } from './storeMarks';
 
 const WIDE = { width: 600, height: 286 };
-const NARROW = { width: 350, height: 270 };
+const NARROW = { width: 350, height: 278 };
 const PREFERRED_WIDTH = 680;
 const MAX_SIZE = { width: 800, height: 350 };
 const MARGIN = 2;
 const GAP = 4;
+const STORE_LAYERS = ['sites', 'headings', 'values', 'owners', 'behind'];
 
-type RequestsInput = FigureInput & Pick<FigureProps, 'variant' | 'controls'>;
+type SiteLessonInput = FigureInput & Pick<FigureProps, 'variant' | 'controls'>;
 
-export function layoutRequests(input: RequestsInput): { marks: Mark[]; scale: number } {
+export function layoutSiteLesson(input: SiteLessonInput): { marks: Mark[]; scale: number } {
   const { instant, bounds, variant, show, controls = [] } = input;
   const lanes = readConsistencyObjects(instant.objects)
     .lanes.filter((lane) => isLaneShown(lane, show))
-    .slice(0, show.has('second') ? 2 : 1);
+    .slice(0, show.has('second') && !show.has('classes') ? 2 : 1);
   if (lanes.length === 0) return { marks: [], scale: 1 };
   const dimensions = bounds.width >= WIDE.width ? WIDE : NARROW;
   const scale = chooseScale(bounds, variant, bounds.width / PREFERRED_WIDTH, dimensions);
@@ -42,11 +43,17 @@ export function layoutRequests(input: RequestsInput): { marks: Mark[]; scale: nu
   const controlRow = area(left, top + height - controlsHeight, width, controlsHeight);
   const picture = area(left, top, width, controls[0] ? height - controlsHeight - gap : height);
   const rowHeight = picture.height / lanes.length;
-  const rows = lanes.flatMap((lane, i) =>
-    layoutTradeoff(input, lane, { ...picture, y: top + i * rowHeight, height: rowHeight }).map(
-      (mark) => (i === 0 ? mark : { ...mark, key: `${lane.name} ${mark.key}` }),
-    ),
-  );
+  const layoutLane = show.has('classes') ? layoutClasses : layoutTradeoff;
+  const layers = new Set([...show, ...STORE_LAYERS]);
+  const shared = { ...input, show: layers, clients: [], fontSize: BASE_FONT_SIZE };
+  const rows = lanes.flatMap((lane, i) => {
+    const row = { ...picture, y: top + i * rowHeight, height: rowHeight };
+    const marks = layoutLane(
+      { ...shared, lane, bounds: row },
+      dimensions === WIDE ? 'wide' : 'narrow',
+    );
+    return i === 0 ? marks : marks.map((mark) => ({ ...mark, key: `${lane.name} ${mark.key}` }));
+  });
   return { marks: [...rows, ...layoutControls(controls, controlRow)], scale };
 }
 
