@@ -16,12 +16,12 @@ const KIT_ROLES: Readonly<Record<MemberAppearance, MemberRole>> = {
 
 /** The kit's cylinder, with a badge for the two states that only etcd's views distinguish. */
 export function createCylinder(
-  item: Omit<MemberItem, 'role' | 'tone'>,
+  item: Omit<MemberItem, 'role'>,
   appearance: MemberAppearance,
   bounds: Area,
   fontSize: number,
 ): Mark {
-  const tone = appearance === 'paused' ? 'muted' : 'etcd';
+  const tone = item.tone ?? (appearance === 'paused' ? 'muted' : 'etcd');
   const mark = createMemberMark({ ...item, role: KIT_ROLES[appearance], tone }, bounds, fontSize);
   const radius = Math.min(0.24 * bounds.width, 0.7 * fontSize);
   const at = {

@@ -10,7 +10,7 @@ import { createLogEntryMark } from '../../viz/kit/member';
 import { buildPolyline, pathData } from '../../viz/kit/paths';
 import { type Mark, markText } from '../../viz/marks';
 import { measureText, truncateEnd } from '../../viz/text';
-import { createCylinder } from './cylinder';
+import { createColumnHeader, createRowHeader, getCellArea, getColumnX, LOG_TABLE, type LogColumns, layoutIndexes } from './logTable';
 import { getAppearanceLabel, getMemberAppearance } from './memberDescription';
 import type { RaftTexts } from './raftTexts';
 import { findPartitionSide, getLeaders, type RaftWorld } from './raftWorld';
@@ -23,28 +23,21 @@ interface LogInput {
   readonly texts: RaftTexts;
 }
 
-interface LogContext extends LogInput {
+interface LogContext extends LogInput, LogColumns {
   /** There is space for each member's role, commit index and applied index. */
   readonly isFull: boolean;
-  /** The first index that is drawn. */
-  readonly from: number;
-  /** The left edge of an index's column. */
-  readonly getX: (index: number) => number;
   readonly conflicts: readonly number[];
 }
 
 /** In font sizes. */
-const COLUMN_PITCH = 3;
-const ROW_PITCH = 2.5;
-const CELL_HEIGHT = 2.1;
 const NUMBERS_WIDTH = 10;
 
 export function layoutLog(input: LogInput): { width: number; height: number; marks: Mark[] } {
   const { world, width, fontSize, texts } = input;
   const { members } = world;
   const isFull = width >= 46 * fontSize;
-  const pitch = COLUMN_PITCH * fontSize;
-  const left = (isFull ? 15 : 7) * fontSize;
+  const pitch = LOG_TABLE.columnPitch * fontSize;
+  const left = (isFull ? 15 : LOG_TABLE.nameWidth) * fontSize;
   const last = Math.max(1, ...members.map((member) => member.last));
   const to = last + (isFull ? 2 : 1);
   const columns = Math.max(
@@ -54,34 +47,18 @@ export function layoutLog(input: LogInput): { width: number; height: number; mar
   // Of the indexes that every member has compacted, only the snapshot itself is shown.
   const oldest = Math.min(...members.map(({ first }) => first - 1));
   const from = Math.max(1, to - columns + 1, Math.min(oldest, to - 1));
-  const getX = (index: number) => left + (index - from) * pitch;
   const conflicts = findConflictIndexes(members.filter(({ status }) => status !== 'stopped'));
-  const context = { ...input, isFull, from, getX, conflicts };
+  const context = { ...input, isFull, from, left, conflicts };
 
-  const createHeader = (id: string, text: string, x: number, style: string) =>
-    createLabelMark({ id, text, style }, { x, y: 1.2 * fontSize }, fontSize);
-  const everyNth = Math.ceil((measureText(String(to), fontSize, 'mono') + 6) / pitch);
-  const marks: Mark[] = [];
-  for (let index = from; index <= last; index += 1) {
-    const differs = conflicts.includes(index);
-    const text = `${differs ? '≠' : ''}${(last - index) % everyNth === 0 ? index : ''}`;
-    marks.push(
-      createHeader(
-        `index ${index}`,
-        text,
-        getX(index) + pitch / 2 - 2,
-        `middle mono ${differs ? 'no strong' : 'quiet'}`,
-      ),
-    );
-  }
+  const marks = layoutIndexes(context, last, conflicts);
   if (isFull)
     marks.push(
-      createHeader('member', texts.member, 0, 'quiet'),
-      createHeader('commit', texts.commit, width - 5 * fontSize, 'right quiet'),
-      createHeader('applied', texts.applied, width, 'right quiet'),
+      createColumnHeader(context, 'member', texts.member, 0, 'quiet'),
+      createColumnHeader(context, 'commit', texts.commit, width - 5 * fontSize, 'right quiet'),
+      createColumnHeader(context, 'applied', texts.applied, width, 'right quiet'),
     );
 
-  let y = 2.3 * fontSize;
+  let y = LOG_TABLE.headerHeight * fontSize;
   const commitLine: Point[] = [];
   for (const [i, member] of members.entries()) {
     const previous = members[i - 1] ?? member;
@@ -96,12 +73,12 @@ export function layoutLog(input: LogInput): { width: number; height: number; mar
       y += 1.4 * fontSize;
     }
     marks.push(...layoutRow(context, member, y), ...layoutCells(context, member, y));
-    const x = getX(Math.max(member.commit + 1, from)) - 2;
+    const x = getColumnX(context, Math.max(member.commit + 1, from)) - 2;
     commitLine.push(
       { x, y: commitLine.at(-1)?.y ?? y - 0.3 * fontSize },
-      { x, y: y + (ROW_PITCH - 0.2) * fontSize },
+      { x, y: y + (LOG_TABLE.rowPitch - 0.2) * fontSize },
     );
-    y += ROW_PITCH * fontSize;
+    y += LOG_TABLE.rowPitch * fontSize;
   }
   const parts = [
     { path: buildPolyline(commitLine), stroke: 'ink', strokeWidth: fontSize / 6 } as const,
@@ -124,16 +101,9 @@ export function findConflictIndexes(members: readonly MemberView[]): number[] {
 function layoutRow(context: LogContext, member: MemberView, y: number): Mark[] {
   const { fontSize, texts, isFull, width } = context;
   const appearance = getMemberAppearance(member);
-  const size = 1.6 * fontSize;
-  const item = { id: member.id, name: '', label: describeMember(member, texts) };
-  const cylinder = createCylinder(
-    item,
-    appearance,
-    area(1, y + 0.25 * fontSize, size, size),
-    fontSize,
-  );
+  const middle = (LOG_TABLE.cylinderSize * fontSize) / 2;
   const createText = (text: string, x: number, style: string) =>
-    markText(text, x, size / 2, fontSize, style);
+    markText(text, x, middle, fontSize, style);
   const details = [
     createText(
       truncateEnd(getAppearanceLabel(appearance, texts), fontSize, 7 * fontSize),
@@ -143,20 +113,21 @@ function layoutRow(context: LogContext, member: MemberView, y: number): Mark[] {
     createText(String(member.commit), width - 5 * fontSize, 'right mono'),
     createText(String(member.applied), width - 1, 'right mono'),
   ];
-  const rowTexts = [
-    createText(member.givenName ?? member.name, 2.2 * fontSize, 'strong'),
-    createText(`T${member.term}`, context.getX(context.from) - 0.7 * fontSize, 'right mono quiet'),
-    ...(isFull ? details : []),
-  ];
-  // The whole row header takes clicks.
-  const header = { ...cylinder, width: context.getX(context.from) - fontSize / 2, texts: rowTexts };
-  return [header, ...layoutLeaderNote(context, member, y)];
+  const header = {
+    id: member.id,
+    name: member.givenName ?? member.name,
+    label: describeMember(member, texts),
+    term: member.term,
+    appearance,
+    details: isFull ? details : [],
+  };
+  return [createRowHeader(context, header, y), ...layoutLeaderNote(context, member, y)];
 }
 
 function layoutCells(context: LogContext, member: MemberView, y: number): Mark[] {
-  const { from, getX, fontSize, texts, conflicts, world } = context;
+  const { from, fontSize, texts, conflicts, world } = context;
   const { snapshot, name } = member;
-  const [width, height] = [COLUMN_PITCH * fontSize - 4, CELL_HEIGHT * fontSize];
+  const { width, height } = getCellArea(context, from, y);
   const isOutdated = (index: number, term: number) =>
     conflicts.includes(index) &&
     world.members.some(({ log }) => log.some((cell) => cell.index === index && cell.term > term));
@@ -182,14 +153,14 @@ function layoutCells(context: LogContext, member: MemberView, y: number): Mark[]
           ? [{ path: pathData`M${width - 9} 0h9v9z`, fill: 'tone' } as const]
           : []),
       ];
-      const mark = createLogEntryMark(item, area(getX(index), y, width, height), fontSize);
+      const mark = createLogEntryMark(item, getCellArea(context, index, y), fontSize);
       return { ...mark, parts, data: { cell: `${name}/${index}` } };
     });
 }
 
 /** The status of a leader's latest write, if it fits beside its row. */
 function layoutLeaderNote(context: LogContext, member: MemberView, y: number): Mark[] {
-  const { world, texts, isFull, width, fontSize, from, getX } = context;
+  const { world, texts, isFull, width, fontSize, from } = context;
   const newest = member.log.at(-1);
   if (!getLeaders(world).includes(member) || newest === undefined || newest.kind === 'empty')
     return [];
@@ -203,7 +174,7 @@ function layoutLeaderNote(context: LogContext, member: MemberView, y: number): M
     : isFull
       ? ` (${texts.countOfTotal(holders.length, voters.length)})`
       : '';
-  const x = getX(Math.max(member.last + 1, from)) + fontSize / 2;
+  const x = getColumnX(context, Math.max(member.last + 1, from)) + fontSize / 2;
   const space =
     width - x - (isFull ? (NUMBERS_WIDTH - 2) * fontSize : 0) - measureText(suffix, fontSize);
   if (space < Math.min(3.5 * fontSize, measureText(newest.label, fontSize))) return [];
@@ -214,5 +185,5 @@ function layoutLeaderNote(context: LogContext, member: MemberView, y: number): M
     style: isCommitted ? 'tone' : 'quiet',
     tone: 'etcd',
   } as const;
-  return [createLabelMark(note, { x, y: y + (CELL_HEIGHT * fontSize) / 2 }, fontSize)];
+  return [createLabelMark(note, { x, y: y + (LOG_TABLE.cellHeight * fontSize) / 2 }, fontSize)];
 }

@@ -24,7 +24,7 @@ interface HandleLook {
   readonly side?: 'left' | 'right' | 'above' | 'below';
 }
 
-interface MoveItem extends HandleLook {
+export interface MoveItem extends HandleLook {
   readonly option: string;
   /** Tells apart several handles of one option. */
   readonly id?: string;

@@ -5,14 +5,15 @@ import type { FigureProps, NumbersTableBuilder } from '../../../hooks/viewProps'
 import { Drawing } from '../../../viz/Drawing';
 import { drawMarks } from '../../../viz/drawMarks';
 import { getMinLabelSize } from '../../../viz/labelSize';
-import { highlightMarks } from '../../../viz/marks';
+import { assignLayer, highlightMarks } from '../../../viz/marks';
 import { layoutWithOmissions } from '../../../viz/omissions';
 import { getAppearanceLabel, getMemberAppearance, getRingAriaLabel } from '../memberDescription';
 import { raftTexts } from '../raftTexts';
 import { readRaftWorld } from '../raftWorld';
-import { layoutTimelineOrZones } from '../timeline-and-zones/layoutTimelineOrZones';
+import { layoutElectionTimeline } from '../election-timeline/layoutElectionTimeline';
 import { layoutControls } from './experimentControls';
 import { layoutRingFigure } from './layoutRingFigure';
+import { addZoneLayers } from './zones';
 
 /** The Raft ring as a lesson figure. */
 export default function EtcdRingFigure(props: FigureProps) {
@@ -32,10 +33,12 @@ export default function EtcdRingFigure(props: FigureProps) {
   };
   const fontSize = getMinLabelSize(props.bounds, variant);
   const controls = layoutControls(props.controls ?? [], props.bounds, fontSize);
+  const campaigns = instant.objects.get('campaigns');
   const picture =
-    layoutTimelineOrZones({ ...props, world, fontSize, bounds: controls.rest }) ??
-    layoutWithOmissions(
-      (bounds) => layoutRingFigure({ ...input, bounds }),
+    props.show.has('stopwatch') && campaigns?.kind === 'campaigns'
+    ? assignLayer('stopwatch', layoutElectionTimeline({ ...input, fontSize, bounds: controls.rest }, campaigns))
+    : layoutWithOmissions(
+      (bounds) => layoutRingFigure(addZoneLayers({ ...input, bounds })),
       controls.rest,
       lang,
       fontSize,

@@ -8,7 +8,7 @@ import { type Area, area, areasOverlap, containsArea, type Point } from '../../.
 import { getMinLabelSize } from '../../../viz/labelSize';
 import { centerArea } from '../../hosts/ringGeometry';
 import { CAPTION_LINE_HEIGHT, type CaptionArea } from './captions';
-import { arrangeCompactRing } from './compactRing';
+import { measureCompactRing } from './compactRing';
 import { placeOnRing } from './partition';
 import {
   countEntryRows,
@@ -16,7 +16,9 @@ import {
   isSparse,
   placeMembers,
   type RingContext,
+  type RingGeometry,
   type RingInput,
+  type RingRequest,
   ROW_PITCH,
 } from './ringContext';
 
@@ -41,17 +43,34 @@ export interface RingArrangement {
   readonly captionAreas: readonly CaptionArea[];
 }
 
+interface MeasuredRing extends Pick<RingArrangement, 'axes' | 'margin'> {
+  readonly geometry: RingGeometry;
+  /** Takes the members' centers. Returns an area for each, or none if captions do not fit. */
+  placeCaptions(members: readonly Point[]): CaptionArea[];
+}
+
 export function arrangeRing(input: RingInput): RingArrangement {
   const { world, users, show, allLayers } = input;
   const everShows = (layer: string) => show.has(layer) || allLayers?.has(layer) === true;
-  const isLesson = !show.has('details');
   const bounds = { ...input.bounds, height: input.bounds.height - (users ? USERS_HEIGHT : 0) };
   const count = countSlots(world, everShows);
-  const sizes = getSizes(bounds, count, input, isSparse(input) && count <= 3);
+  const isRoomy = isSparse(input) && count <= 3;
+  const ring = measureRing({ ...input, bounds, count, everShows, isRoomy });
+  const { geometry, axes, margin } = ring;
+  const members = placeMembers(world, geometry.slots, show);
+  const context = { ...input, ...geometry, members, everShows };
+  return { context, axes, margin, captionAreas: ring.placeCaptions(members) };
+}
+
+/** `bounds` must start at the origin. */
+export function measureRing(request: RingRequest): MeasuredRing {
+  const { bounds, count, everShows } = request;
+  const isLesson = !everShows('details');
+  const sizes = getSizes(request);
   const { fontSize, reach, margin } = sizes;
   if (isLesson && (sizes.isUpright || bounds.width < MIN_LESSON_WIDTH * fontSize)) {
-    const context = arrangeCompactRing(input, everShows);
-    return { context, axes: { x: 0, y: 0 }, margin, captionAreas: [] };
+    const geometry = measureCompactRing(request);
+    return { geometry, axes: { x: 0, y: 0 }, margin, placeCaptions: () => [] };
   }
   const {
     center,
@@ -61,29 +80,24 @@ export function arrangeRing(input: RingInput): RingArrangement {
     Array.from({ length: count }, () => ({})),
     getRingArea(bounds, sizes),
   );
-  const members = placeMembers(world, slots, show);
-  const context: RingContext = {
-    ...input,
-    ...{ fontSize, center, reach, members, slots, everShows },
-    size: Math.max(23, 1.12 * reach),
-    stackHeight: 0,
-    hasCaptions: true,
+  const size = Math.max(23, 1.12 * reach);
+  return {
+    geometry: { fontSize, center, reach, slots, size, stackHeight: 0, hasCaptions: true },
+    axes,
+    margin,
+    placeCaptions: (members) =>
+      (isLesson ? placeLessonCaptions : placeStageCaptions)(request, members, center, sizes),
   };
-  const captionAreas = (isLesson ? placeLessonCaptions : placeStageCaptions)(
-    context,
-    bounds,
-    sizes,
-  );
-  return { context, axes, margin, captionAreas };
 }
 
 /** All captions have the same number of lines: as many as fit. */
 function placeStageCaptions(
-  { members, center, reach }: RingContext,
-  bounds: Area,
+  { bounds }: RingRequest,
+  members: readonly Point[],
+  center: Point,
   sizes: Sizes,
 ): CaptionArea[] {
-  const discs = members.map((member) => centerArea(member, 1.7 * reach));
+  const discs = members.map((member) => centerArea(member, 1.7 * sizes.reach));
   const fits = (box: Area, i: number, boxes: readonly Area[]) =>
     containsArea(bounds, box) &&
     ![...discs, ...boxes.slice(0, i)].some((other) => areasOverlap(other, box));
@@ -95,8 +109,9 @@ function placeStageCaptions(
 
 /** A lesson's caption has room for the role, and for the entries of any of its steps. */
 function placeLessonCaptions(
-  { members, center, everShows, fontSize, maxKeys }: RingContext,
-  bounds: Area,
+  { bounds, everShows, maxKeys }: RingRequest,
+  members: readonly Point[],
+  center: Point,
   sizes: Sizes,
 ): CaptionArea[] {
   const lines = 1 + (countEntryRows(everShows, maxKeys) * ROW_PITCH) / CAPTION_LINE_HEIGHT;
@@ -105,7 +120,7 @@ function placeLessonCaptions(
     // One member shows a long key in full.
     const hasLongKey = i === 0 && everShows('copies') && everShows('values');
     const wanted =
-      fontSize *
+      sizes.fontSize *
       (hasLongKey ? longKey : ['disks', 'copies', 'preVote'].some(everShows) ? long : usual);
     const box = placeCaption(member, center, lines, bounds, sizes);
     const right = box.x + box.width;
@@ -115,13 +130,8 @@ function placeLessonCaptions(
   });
 }
 
-/** A roomy ring has few members and no settings, so its members can be larger. */
-function getSizes(
-  { width, height }: Area,
-  count: number,
-  { isProjector, minFontSize }: Pick<RingInput, 'isProjector' | 'minFontSize'>,
-  isRoomy: boolean,
-) {
+function getSizes({ bounds, count, isProjector, minFontSize, isRoomy }: RingRequest) {
+  const { width, height } = bounds;
   const smallest =
     minFontSize ?? getMinLabelSize({ width, height }, isProjector ? 'projector' : 'study');
   const fontSize = Math.floor(Math.max(smallest, Math.min(20, width / 63, height / 24)));

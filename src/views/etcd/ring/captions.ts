@@ -7,7 +7,7 @@ import { memoizeByValue } from '../../../viz/equality';
 import { type Area, area } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createLogEntryMark } from '../../../viz/kit/member';
-import { assignLayer, type Mark } from '../../../viz/marks';
+import { assignLayer, type Mark, type Tone } from '../../../viz/marks';
 import { measureText } from '../../../viz/text';
 import { getAppearanceLabel, getMemberAppearance } from '../memberDescription';
 import { findStepDown, formatWholeMillis, getShownName } from '../raftWorld';
@@ -35,12 +35,19 @@ interface Activity {
   readonly tone?: 'etcd' | 'fail' | 'ink';
 }
 
-/** All that a caption says, which stays the same for many frames. */
-interface CaptionFacts extends Pick<MemberView, 'id' | 'name' | 'status' | 'term' | 'commit'> {
+/** What the first line of a caption says. */
+interface RoleFacts extends Pick<MemberView, 'id' | 'name' | 'status' | 'term'> {
   readonly appearance: MemberAppearance;
+  readonly hidesTerm?: boolean;
+  /** These replace the role's usual name and color. */
+  readonly title?: string | undefined;
+  readonly tone?: Tone | undefined;
+}
+
+/** All that a caption says, which stays the same for many frames. */
+interface CaptionFacts extends RoleFacts, Pick<MemberView, 'commit'> {
   readonly activity: Activity | null;
   readonly hasLogLine: boolean;
-  readonly hidesTerm?: boolean;
   readonly logEnd: MemberView['log'];
 }
 
@@ -73,15 +80,18 @@ function layoutLessonCaption(
   member: MemberView,
   box: CaptionArea,
 ): Mark[] {
-  const { id, name, status, term, commit } = member;
+  const { id, name, status, term } = member;
   const isLearner = show.has('voters') && member.membership === 'learner' && status === 'running';
   const appearance = isLearner ? 'learner' : getShownAppearance(member, show);
   if (appearance === 'follower' && (show.has('copies') || member.membership === 'none')) return [];
-  const facts: CaptionFacts = {
-    ...{ id, name, status, term, commit, appearance },
-    ...{ activity: null, logEnd: [], hasLogLine: false, hidesTerm: !showsTerm(member, show) },
-  };
-  return layoutLines(facts, box, { fontSize, texts });
+  const facts = { id, name, status, term, appearance, hidesTerm: !showsTerm(member, show) };
+  return layoutRoleCaption(facts, box, { fontSize, texts });
+}
+
+/** A caption of one line: the role and the term. */
+export function layoutRoleCaption(role: RoleFacts, box: CaptionArea, style: CaptionStyle): Mark[] {
+  const facts = { ...role, commit: 0, activity: null, logEnd: [], hasLogLine: false };
+  return layoutLines(facts, box, style);
 }
 
 const layoutLines = memoizeByValue(
@@ -112,14 +122,15 @@ function layoutRole(
   y: number,
   width: number,
 ): Mark[] {
-  const { appearance } = member;
+  const { appearance, title, tone } = member;
+  const name =
+    appearance === 'stopped' ? texts.off : capitalize(getAppearanceLabel(appearance, texts));
   const role = createLabelMark(
     {
       id: `${member.id} role`,
-      text:
-        appearance === 'stopped' ? texts.off : capitalize(getAppearanceLabel(appearance, texts)),
-      style: appearance === 'follower' ? 'strong' : 'strong tone',
-      tone: member.status === 'running' || appearance === 'learner' ? 'etcd' : 'fail',
+      text: title ?? name,
+      style: appearance === 'follower' && tone === undefined ? 'strong' : 'strong tone',
+      tone: tone ?? (member.status === 'running' || appearance === 'learner' ? 'etcd' : 'fail'),
     },
     { x: 0, y },
     fontSize,

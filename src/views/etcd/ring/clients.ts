@@ -1,12 +1,13 @@
 /** The ring's clients: terminals at the edge of the picture, each with its latest response. */
 
+import type { Size } from '../../../scenario/format/size';
 import type { ClientView } from '../../../sim/clients/etcdctl/types';
 import { type Area, area, areasOverlap, getCenter, type Point } from '../../../viz/geometry';
-import { createClientMark } from '../../../viz/kit/component';
+import { type ClientItem, createClientMark } from '../../../viz/kit/component';
 import { createIcon } from '../../../viz/kit/icons';
 import { createLinkMark } from '../../../viz/kit/link';
 import { createStoredObjectMark } from '../../../viz/kit/storedObject';
-import type { Mark } from '../../../viz/marks';
+import type { Mark, Tone } from '../../../viz/marks';
 import { measureText, wrapText } from '../../../viz/text';
 import { formatFactDuration } from '../../../worker/lessons/narration';
 import { centerArea, getDistance, getPointBetween } from '../../hosts/ringGeometry';
@@ -24,9 +25,9 @@ export function layoutClients(context: RingContext, obstacles: readonly Area[]) 
   const { show, fontSize, bounds, members, leases, everShows } = context;
   const clients = listClients(context);
   const isBrief =
-    everShows('copies') ||
+    !show.has('zones') && (everShows('copies') ||
     context.world.clients.length > 2 ||
-    (everShows('titled') && clients.length > 1);
+    (everShows('titled') && clients.length > 1));
   const isOperator = everShows('voters');
   const maxWidth = isOperator
     ? context.hasCaptions
@@ -36,7 +37,6 @@ export function layoutClients(context: RingContext, obstacles: readonly Area[]) 
   // A terminal of five lines would not fit above a caption with two entries.
   const isLow = isOperator || (context.hasCaptions && everShows('empty'));
   const lineCount = show.has('details') ? 3 : isBrief && !isOperator ? 2 : isLow ? 4 : 5;
-  const getHeight = (lines: number) => (lines * LINE_HEIGHT + 0.85) * fontSize;
   const taken = [...obstacles];
   const wires: Area[] = [];
   const terminals: Mark[] = [];
@@ -50,7 +50,10 @@ export function layoutClients(context: RingContext, obstacles: readonly Area[]) 
     // In a lesson, a client keeps its place when it switches to another member.
     const anchor = findTarget(show.has('details') ? -1 : 0) ?? members[0] ?? context.center;
     const hasFile = everShows('file') && client.operations[0]?.label.startsWith('put ') === true;
-    const slotHeight = getHeight(lineCount) + (hasFile ? FILE_HEIGHT * fontSize : 0);
+    const slotLines = show.has('zones')
+      ? Math.min(lineCount, 1 + describeRequest(context, client, maxWidth - PADDING * fontSize).length)
+      : lineCount;
+    const slotHeight = getTerminalHeight(slotLines, fontSize) + (hasFile ? FILE_HEIGHT * fontSize : 0);
     const slotWidth = isBrief && !show.has('details') ? Math.min(maxWidth, 9 * fontSize) : maxWidth;
     const slot =
       isOperator && terminals.length === 0
@@ -75,12 +78,10 @@ export function layoutClients(context: RingContext, obstacles: readonly Area[]) 
       isBrief,
     );
     const output = lines.slice(0, lineCount - 1);
-    const textWidth = Math.max(
-      ...[`$ ${name}`, ...output].map((line) => measureText(line, fontSize, 'mono')),
-    );
+    const wanted = measureTerminal([`$ ${name}`, ...output], fontSize);
     const width = Math.min(
       Math.max(slot.width, measureText(`$ ${name}`, fontSize, 'mono') + PADDING * fontSize),
-      textWidth + (PADDING + 0.2) * fontSize,
+      wanted.width,
     );
     const isRight = getCenter(slot).x >= context.center.x - 1;
     // The terminal keeps to the edge, unless its link would then graze another member.
@@ -89,7 +90,7 @@ export function layoutClients(context: RingContext, obstacles: readonly Area[]) 
       slot.x + (slot.width - width) * (isStacked ? 0.5 : Number(isRight)),
       slot.y,
       width,
-      getHeight(1 + output.length),
+      wanted.height,
     );
     const isDead = leases?.quitClients.includes(client.id) === true;
     const terminal = createClientMark(
@@ -121,6 +122,7 @@ export function layoutClients(context: RingContext, obstacles: readonly Area[]) 
 /** A lesson's clients appear with their first request, and later ones avoid earlier ones. */
 export function listClients({ world, show, titles }: RingInput): readonly ClientView[] {
   if (!show.has('clients')) return [];
+  if (show.has('zones')) return world.clients.slice(0, 1).filter(({ operations }) => operations.length > 0);
   if (show.has('details'))
     return world.clients
       .filter(({ operations }) => operations.length > 0)
@@ -198,6 +200,10 @@ export function describeLatest(
     fontSize,
     world,
   } = context;
+  if (show.has('zones')) {
+    const lines = describeRequest(context, client, width);
+    return { lines, description: describeRequest(context, client, Number.POSITIVE_INFINITY) };
+  }
   const operation = client.operations.at(-1);
   // In lessons about replicas the messages already show the responses.
   if (operation === undefined || show.has('copies')) return { lines: [], description: [] };
@@ -248,10 +254,42 @@ export function describeLatest(
   return { lines, description };
 }
 
+/** The latest request, which breaks after a key's slashes, and its outcome in a word. */
+function describeRequest({ texts, fontSize }: RingContext, client: ClientView, width: number): string[] {
+  const operation = client.operations.at(-1);
+  if (operation === undefined) return [];
+  const lines = wrapText(operation.label.replaceAll('/', '/ '), fontSize, width, 'mono');
+  return [...lines.map((line) => line.replaceAll('/ ', '/')), texts.figure.outcomes[operation.outcome]];
+}
+
 const TIMEOUT_ERRORS: ReadonlySet<string> = new Set([
   'context deadline exceeded',
   'etcdserver: request timed out',
 ]);
+
+/** A terminal that is as large as its lines. */
+export function createTerminal(
+  { tone = 'ink', ...item }: ClientItem & { readonly tone?: Tone },
+  corner: Point,
+  fontSize: number,
+): Mark {
+  const lines = [`$ ${item.name}`, ...(item.output ?? [])];
+  const size = measureTerminal(lines, fontSize);
+  const mark = createClientMark(item, { ...corner, ...size }, fontSize);
+  return { ...mark, className: mark.className.replace('tone-ink', `tone-${tone}`) };
+}
+
+function measureTerminal(lines: readonly string[], fontSize: number): Size {
+  const textWidth = Math.max(...lines.map((line) => measureText(line, fontSize, 'mono')));
+  return {
+    width: textWidth + (PADDING + 0.2) * fontSize,
+    height: getTerminalHeight(lines.length, fontSize),
+  };
+}
+
+function getTerminalHeight(lineCount: number, fontSize: number): number {
+  return (lineCount * LINE_HEIGHT + 0.85) * fontSize;
+}
 
 function markDead(terminal: Mark, fontSize: number): Mark {
   const at = { x: terminal.width - 0.3 * fontSize, y: 0 };

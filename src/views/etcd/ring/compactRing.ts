@@ -8,23 +8,18 @@ import { getMinLabelSize } from '../../../viz/labelSize';
 import { centerArea, getRingPosition } from '../../hosts/ringGeometry';
 import {
   countEntryRows,
-  countSlots,
   type PlacedMember,
-  placeMembers,
   type RingContext,
-  type RingInput,
+  type RingGeometry,
+  type RingRequest,
   ROW_PITCH,
 } from './ringContext';
 
 /** The height of the terminal above the ring in a membership lesson, in font sizes. */
 const OPERATOR_HEIGHT = 6.4;
 
-export function arrangeCompactRing(
-  input: RingInput,
-  everShows: RingContext['everShows'],
-): RingContext {
-  const { world, bounds, show } = input;
-  const count = countSlots(world, everShows);
+export function measureCompactRing(input: RingRequest): RingGeometry {
+  const { bounds, count, everShows } = input;
   const shortSide =
     Math.min(bounds.width, bounds.height) / getFontsPerSide(count, everShows('empty'));
   const fontSize = Math.round(
@@ -59,19 +54,7 @@ export function arrangeCompactRing(
     x: center.x + x * radiusX,
     y: center.y + y * radiusY,
   }));
-  const members = placeMembers(world, slots, show);
-  return {
-    ...input,
-    fontSize,
-    size,
-    center,
-    members,
-    slots,
-    reach,
-    stackHeight,
-    everShows,
-    hasCaptions: false,
-  };
+  return { fontSize, size, center, slots, reach, stackHeight, hasCaptions: false };
 }
 
 /** The more a ring holds, the smaller its text is relative to its shorter side. */

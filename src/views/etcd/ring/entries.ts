@@ -1,7 +1,7 @@
 /** What a member holds: values by key, the end of its log, leased keys and its disk. */
 
 import type { LogCell, MemberView } from '../../../sim/control-plane/etcd/viewTypes';
-import { area } from '../../../viz/geometry';
+import { area, type Point } from '../../../viz/geometry';
 import { createStageMark } from '../../../viz/kit/component';
 import { createLogEntryMark, measureLogEntry } from '../../../viz/kit/member';
 import { buildRect, pathData } from '../../../viz/kit/paths';
@@ -23,27 +23,14 @@ interface Entry {
   readonly cell?: LogCell;
 }
 
-/** The entries are in the member's caption below its role, or else above or below the member. */
 export function layoutEntries(
   context: RingContext,
   member: PlacedMember,
   caption: CaptionArea | undefined,
 ): Mark[] {
-  const { fontSize, bounds, reach, show, texts, world } = context;
+  const { fontSize, show, texts, world } = context;
   const rows = listRows(context, member).filter((row) => row.length > 0);
-  const pitch = ROW_PITCH * fontSize;
-  const getY = (row: number): number => {
-    if (caption) return caption.y + (CAPTION_LINE_HEIGHT + 0.1) * fontSize + row * pitch;
-    return hasStackAbove(context, member)
-      ? member.y - reach - (row + 1) * pitch + 0.2 * fontSize
-      : member.y + reach + row * pitch;
-  };
-  const getLeft = (width: number): number => {
-    const x = caption
-      ? caption.x + caption.alignment * (caption.width - width)
-      : member.x - width / 2;
-    return Math.max(bounds.x, Math.min(bounds.x + bounds.width - width, x));
-  };
+  const { getY, getLeft } = placeEntryRows(context, member, caption, hasStackAbove(context, member));
   const firstRow = show.has('disks') ? 1 : 0;
   const marks = rows.flatMap((row, rowIndex) => {
     const maxWidth = (caption?.width ?? getRowWidth(context, member) - 1.5 * fontSize) / row.length;
@@ -59,6 +46,7 @@ export function layoutEntries(
       const item = {
         id: `${member.id} entry ${rowIndex} ${i}`,
         text,
+        ...(show.has('zones') && { layer: 'values' }),
         state: isAway ? 'inactive' : isCommitted ? 'committed' : 'uncommitted',
         tone: isGone ? 'fail' : 'etcd',
         entity: cell ? `${member.id}/${cell.index}` : member.id,
@@ -72,15 +60,39 @@ export function layoutEntries(
         fontSize,
       );
       x += width + 3;
-      const strike = {
-        path: pathData`M4 ${height / 2}H${width - 4}`,
-        stroke: 'fail',
-        strokeWidth: 2,
-      } as const;
-      return isGone ? { ...mark, parts: [strike] } : mark;
+      return isGone ? strikeOut(mark) : mark;
     });
   });
   return show.has('disks') ? [...marks, layoutDisk(context, member, getLeft, getY(0))] : marks;
+}
+
+/** Entries are in the member's caption below its role, or else above or below the member. */
+export function placeEntryRows(
+  { fontSize, bounds, reach }: Pick<RingContext, 'fontSize' | 'bounds' | 'reach'>,
+  member: Point,
+  caption: CaptionArea | undefined,
+  isAbove: boolean,
+): { getY: (row: number) => number; getLeft: (width: number) => number } {
+  const pitch = ROW_PITCH * fontSize;
+  function getY(row: number): number {
+    if (caption) return caption.y + (CAPTION_LINE_HEIGHT + 0.1) * fontSize + row * pitch;
+    return isAbove
+      ? member.y - reach - (row + 1) * pitch + 0.2 * fontSize
+      : member.y + reach + row * pitch;
+  }
+  function getLeft(width: number): number {
+    const x = caption
+      ? caption.x + caption.alignment * (caption.width - width)
+      : member.x - width / 2;
+    return Math.max(bounds.x, Math.min(bounds.x + bounds.width - width, x));
+  }
+  return { getY, getLeft };
+}
+
+/** Marks the entry of a write that was acknowledged and then lost. */
+export function strikeOut(entry: Mark): Mark {
+  const path = pathData`M4 ${entry.height / 2}H${entry.width - 4}`;
+  return { ...entry, parts: [{ path, stroke: 'fail', strokeWidth: 2 }] };
 }
 
 /** The room for a row of entries above or below a member. */

@@ -1,4 +1,4 @@
-/** What a lesson's layers add to the ring: clients, votes, voters, a lease, a snapshot and rules. */
+/** What a lesson's layers add to the ring: clients, votes, voters, zones, a lease, a snapshot and rules. */
 
 import { areasOverlap, containsArea } from '../../../viz/geometry';
 import { createStoredObjectMark } from '../../../viz/kit/storedObject';
@@ -10,6 +10,7 @@ import { getReservedAreas } from './compactRing';
 import { layoutLease } from './lease';
 import { layoutMajority, layoutRules, layoutVoters, layoutVotes } from './quorum';
 import type { RingContext, RingCore, RingParts } from './ringContext';
+import { layoutZoneNames, layoutZoneAreas } from './zones';
 
 export function layoutLessonParts(
   { context, captionAreas }: RingArrangement,
@@ -32,13 +33,19 @@ export function layoutLessonParts(
     ...counts,
     ...clients.terminals,
   ];
+  const hasZones = show.has('zones');
+  const zoneNames = hasZones ? layoutZoneNames(context, [...taken, ...clients.files]) : [];
   return {
-    background: assignLayer('voters', show.has('voters') ? layoutVoters(context) : []),
+    background: [
+      ...assignLayer('zones', hasZones ? layoutZoneAreas(context) : []),
+      ...assignLayer('voters', show.has('voters') ? layoutVoters(context) : []),
+    ],
     wires: clients.links,
     foreground: [
       ...assignLayer('leases', layoutLease(context, clients.linkAreas)),
       ...assignLayer('majority', [...counts, ...rules]),
       ...assignLayer('votes', votes),
+      ...assignLayer('zones', zoneNames),
       ...assignLayer('clients', clients.terminals),
       ...clients.files,
       ...(show.has('snapshot') ? layoutSnapshot(context) : []),

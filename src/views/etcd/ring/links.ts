@@ -68,6 +68,11 @@ function createOneWayBar(route: readonly Point[], fontSize: number): MarkPart {
   return { path, stroke: 'fail', strokeWidth: fontSize / 6 };
 }
 
+/** How far the outline around a group of members is from their centers. */
+export function getRegionRadius({ hasCaptions, reach, size }: RingContext): number {
+  return hasCaptions ? reach + 4 : 0.78 * size;
+}
+
 /** An outlined area that extends `radius` beyond a convex polygon: two wide strokes. */
 export function createRegionMark(
   item: KitItem,

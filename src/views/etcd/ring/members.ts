@@ -2,6 +2,8 @@
 
 import type { MemberAppearance, MemberView } from '../../../sim/control-plane/etcd/viewTypes';
 import { memoizeByValue } from '../../../viz/equality';
+import type { Point } from '../../../viz/geometry';
+import type { MemberItem } from '../../../viz/kit/member';
 import type { Mark, MarkPart } from '../../../viz/marks';
 import { buildArcPath } from '../../../viz/svg';
 import { measureText } from '../../../viz/text';
@@ -10,7 +12,7 @@ import { createCylinder } from '../cylinder';
 import { getAppearanceLabel, getMemberAppearance } from '../memberDescription';
 import type { RaftTexts } from '../raftTexts';
 import { findStepDown } from '../raftWorld';
-import type { PlacedMember, RingContext } from './ringContext';
+import type { PlacedMember, RingContext, RingGeometry } from './ringContext';
 
 export function describeMember(member: MemberView, texts: RaftTexts): string {
   const role = getAppearanceLabel(getMemberAppearance(member), texts);
@@ -25,29 +27,41 @@ export function describeMember(member: MemberView, texts: RaftTexts): string {
 
 const layoutCylinder = memoizeByValue(createCylinder);
 
+interface RingMemberItem extends Omit<MemberItem, 'role'> {
+  readonly appearance: MemberAppearance;
+}
+
 export function layoutMember(context: RingContext, member: PlacedMember): Mark {
-  const { size, fontSize, texts, show, hasCaptions } = context;
+  const { texts, show, hasCaptions } = context;
   const item = {
     id: member.id,
     name: member.givenName ?? member.name,
-    badge: hasCaptions ? 'none' : 'low',
     note: hasCaptions ? '' : getNote(context, member),
     label: describeMember(member, texts),
+    appearance: getShownAppearance(member, show),
+    badge: 'low',
   } as const;
-  const nameSize = hasCaptions ? Math.max(fontSize, 0.31 * size) : fontSize;
+  const dial = hasCaptions || show.has('timers') ? createTimerParts(context, member) : [];
+  return createRingMember(context, item, member, dial);
+}
+
+/** A cylinder on its `dial`. Beside a caption it needs no badge, and no note. */
+export function createRingMember(
+  { size, fontSize, hasCaptions }: RingGeometry,
+  { appearance, ...item }: RingMemberItem,
+  center: Point,
+  dial: readonly MarkPart[],
+): Mark {
   const mark = layoutCylinder(
-    item,
-    getShownAppearance(member, show),
-    centerArea(member, size),
-    nameSize,
+    hasCaptions ? { ...item, badge: 'none', note: '' } : item,
+    appearance,
+    centerArea(center, size),
+    hasCaptions ? Math.max(fontSize, 0.31 * size) : fontSize,
   );
   return {
     ...mark,
     ...(hasCaptions && { className: `${mark.className} ringed` }),
-    parts: [
-      ...(hasCaptions || show.has('timers') ? createTimerParts(context, member) : []),
-      ...(mark.parts ?? []),
-    ],
+    parts: [...dial, ...(mark.parts ?? [])],
   };
 }
 
@@ -88,37 +102,47 @@ function getNote({ show, texts, size, fontSize }: RingContext, member: MemberVie
   return show.has('leader') && isLeader ? texts.role.leader : '';
 }
 
+/** The disc behind a cylinder. That of a sentence's subject has a halo. */
+export function createDial(ring: RingGeometry, isSubject: boolean): MarkPart[] {
+  const strokeWidth = getRimWidth(ring);
+  const disc: MarkPart = { path: buildRim(ring, 1), fill: 'card', stroke: 'rule', strokeWidth };
+  if (!isSubject) return [disc];
+  const path = buildRim(ring, 1, ring.reach + strokeWidth / 2);
+  return [{ path, stroke: 'tint', strokeWidth: 2 * strokeWidth }, disc];
+}
+
+function getRimWidth({ reach }: RingGeometry): number {
+  return reach / 9;
+}
+
+function buildRim(ring: RingGeometry, share: number, radius = ring.reach - getRimWidth(ring)): string {
+  const center = { x: ring.size / 2, y: ring.size / 2 };
+  return buildArcPath(center, radius, 0, 360 * Math.min(1, share));
+}
+
 /**
- * The disc behind a cylinder. Its whole rim is the maximum election timeout, and the arc is the
- * remaining time. On the stage, a red arc counts down to a quorum check that would fail.
+ * The dial's whole rim is the maximum election timeout, and the arc is the remaining time. On the
+ * stage, a red arc counts down to a quorum check that would fail.
  */
 function createTimerParts(context: RingContext, member: MemberView): MarkPart[] {
-  const { size, reach, now, show, selection } = context;
-  const strokeWidth = reach / 9;
-  const buildArc = (share: number, radius = reach - strokeWidth) =>
-    buildArcPath({ x: size / 2, y: size / 2 }, radius, 0, 360 * Math.min(1, share));
+  const { reach, now, show, selection } = context;
+  const strokeWidth = getRimWidth(context);
   const { timer } = member;
-  const parts: MarkPart[] = [{ path: buildArc(1), fill: 'card', stroke: 'rule', strokeWidth }];
-  if (context.subjects?.includes(member.id))
-    parts.unshift({
-      path: buildArc(1, reach + strokeWidth / 2),
-      stroke: 'tint',
-      strokeWidth: 2 * strokeWidth,
-    });
+  const parts = createDial(context, context.subjects?.includes(member.id) === true);
   const stepDownAt = show.has('details') ? findStepDown(context.world, member) : null;
   if (stepDownAt !== null)
     parts.push({
-      path: buildArc((stepDownAt - now) / (2 * member.electionTimeout)),
+      path: buildRim(context, (stepDownAt - now) / (2 * member.electionTimeout)),
       stroke: 'fail',
       strokeWidth,
     });
   if (timer !== null && show.has('timers'))
     parts.push({
-      path: buildArc((timer.dueAt - now) / timer.timeoutMax),
+      path: buildRim(context, (timer.dueAt - now) / timer.timeoutMax),
       stroke: 'tone',
       strokeWidth,
     });
   if (show.has('details') && selection === member.id)
-    parts.push({ path: buildArc(1, reach + strokeWidth), stroke: 'ink', strokeWidth: 2 });
+    parts.push({ path: buildRim(context, 1, reach + strokeWidth), stroke: 'ink', strokeWidth: 2 });
   return parts;
 }

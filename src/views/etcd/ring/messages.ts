@@ -11,7 +11,7 @@ import {
   type Point,
 } from '../../../viz/geometry';
 import { createIcon } from '../../../viz/kit/icons';
-import { createKitMark } from '../../../viz/kit/kitMark';
+import { createKitMark, type KitItem } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createArrowMark } from '../../../viz/kit/link';
 import { createMessageMark, type MessageItem } from '../../../viz/kit/message';
@@ -180,21 +180,8 @@ export function layoutFlight(
       { id: `${flight.id} trail`, route: [route[0], getPointBetween(...route, end)], tone },
       fontSize,
     );
-  if (flight.dropped !== null) {
-    const r = 0.5 * fontSize;
-    const parts = [
-      ...createIcon('dot', { x: r, y: r }, r),
-      ...createIcon('cross', { x: r, y: r }, 0.6 * r, 'on-solid'),
-    ];
-    const mark = createKitMark(
-      'message',
-      item,
-      'fail',
-      centerArea(getRoutePosition(route, progress), 2 * r),
-      { parts },
-    );
-    return [{ ...mark, className: `${mark.className} dropped` }];
-  }
+  if (flight.dropped !== null)
+    return [createDroppedMark(item, getRoutePosition(route, progress), fontSize)];
   const isResponse = flight.type.endsWith('Resp') || flight.type === 'Response';
   const kind = flight.reject ? 'rejected' : isResponse ? 'response' : 'request';
   // A tag with text stays between the two ends, so that it covers neither name.
@@ -217,6 +204,17 @@ export function layoutFlight(
     ...(hasTrail ? [createTrail(cutAt ?? 1, getTone(flight))] : []),
     flight.type.startsWith('Heartbeat') ? { ...tag, className: `${tag.className} heartbeat` } : tag,
   ];
+}
+
+/** The cross at which a lost message ends. */
+export function createDroppedMark(item: KitItem, at: Point, fontSize: number): Mark {
+  const r = 0.5 * fontSize;
+  const parts = [
+    ...createIcon('dot', { x: r, y: r }, r),
+    ...createIcon('cross', { x: r, y: r }, 0.6 * r, 'on-solid'),
+  ];
+  const mark = createKitMark('message', item, 'fail', centerArea(at, 2 * r), { parts });
+  return { ...mark, className: `${mark.className} dropped` };
 }
 
 function getTone({ from }: FlightView): MessageItem['tone'] {

@@ -1,7 +1,6 @@
 /** The stage's ring: where its hosts are, and the red borders of a partition between them. */
 
 import { greatest, least, pairs } from 'd3-array';
-import type { NetworkView } from '../../../sim/base/network/types';
 import { type Area, area, getCenter, type Point } from '../../../viz/geometry';
 import { createFrameMark } from '../../../viz/kit/component';
 import { createKitMark } from '../../../viz/kit/kitMark';
@@ -14,7 +13,7 @@ import {
   getPointBetween,
   getRingPosition,
 } from '../../hosts/ringGeometry';
-import { findPartitionSide } from '../raftWorld';
+import { type Connectivity, findPartitionSide } from '../raftWorld';
 
 /** Comes from beyond the picture, crosses the ring between two gates, and leaves again. */
 export type Border = readonly [entry: Point, firstGate: Point, secondGate: Point, exit: Point];
@@ -49,7 +48,7 @@ export function createPlateMark(id: string, { x, y, width, height }: Area): Mark
 /** Fences off each run of neighbors that is not on the largest side, from edge to edge. */
 export function findBorders(
   hosts: readonly (Point & { readonly name: string })[],
-  network: NetworkView | null,
+  network: Connectivity | null,
   { width, height }: Area,
 ): Border[] {
   const sides = hosts.map(({ name }) => findPartitionSide({ network }, name));

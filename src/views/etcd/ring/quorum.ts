@@ -11,7 +11,7 @@ import type { Mark } from '../../../viz/marks';
 import { placeLabel } from '../../../viz/placeLabel';
 import { centerArea, getPointBetween } from '../../hosts/ringGeometry';
 import { getBestReach } from '../raftWorld';
-import { createRegionMark } from './links';
+import { createRegionMark, getRegionRadius } from './links';
 import type { RingContext } from './ringContext';
 
 function createCenteredTag(tag: TagItem, at: Point, fontSize: number): Mark {
@@ -144,7 +144,7 @@ export function layoutVotes(context: RingContext): Mark[] {
 /** An outline around the voting members, their quorum, and the host that is about to join. */
 export function layoutVoters(context: RingContext): Mark[] {
   const { members, slots, show, texts, size, fontSize, bounds } = context;
-  const radius = context.hasCaptions ? context.reach + 4 : 0.78 * size;
+  const radius = getRegionRadius(context);
   const voters = members.filter(({ membership }) => membership === 'voter');
   const name = `e${slots.length}`;
   const newcomer = slots.at(-1) ?? context.center;

@@ -60,12 +60,21 @@ export interface RingInput
 /** A member and the center of its cylinder. */
 export interface PlacedMember extends MemberView, Point {}
 
-export interface RingContext extends RingInput {
+/** What a ring's sizes and positions depend on. */
+export interface RingRequest
+  extends Pick<RingInput, 'bounds' | 'isProjector' | 'minFontSize' | 'maxKeys'> {
+  readonly count: number;
+  /** Whether any step of the lesson shows the layer. Positions depend on this, not on `show`. */
+  readonly everShows: (layer: string) => boolean;
+  /** The ring has few members and no settings, so its members can be larger. */
+  readonly isRoomy?: boolean;
+}
+
+export interface RingGeometry {
   readonly fontSize: number;
   /** The width and height of a cylinder. */
   readonly size: number;
   readonly center: Point;
-  readonly members: readonly PlacedMember[];
   /** The ring's positions. A membership lesson has one for the member that will join. */
   readonly slots: readonly Point[];
   /** From a member's center to its first row of entries. */
@@ -74,10 +83,12 @@ export interface RingContext extends RingInput {
   readonly hasCaptions: boolean;
   /** The height reserved for a member's entries and disk. */
   readonly stackHeight: number;
+}
+
+export interface RingContext extends RingInput, RingGeometry, Pick<RingRequest, 'everShows'> {
+  readonly members: readonly PlacedMember[];
   /** On the stage: whether the border of a partition runs between two points. */
   readonly areSeparated?: (a: Point, b: Point) => boolean;
-  /** Whether any step of the lesson shows the layer. Positions depend on this, not on `show`. */
-  readonly everShows: (layer: string) => boolean;
 }
 
 /** What every ring has, which the parts around it must avoid. */
@@ -117,7 +128,7 @@ export function countSlots({ members }: RaftWorld, everShows: RingContext['everS
 export function countEntryRows(everShows: RingContext['everShows'], maxKeys = 1): number {
   return [
     ['values', 'logs', 'entries', 'leases'].some(everShows),
-    (everShows('copies') || maxKeys > 1) && everShows('values'),
+    ((everShows('copies') && !everShows('zones')) || maxKeys > 1) && everShows('values'),
     everShows('empty'),
     everShows('disks'),
   ].filter(Boolean).length;

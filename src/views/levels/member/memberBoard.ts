@@ -10,21 +10,28 @@ import type {
   PendingQuorum,
   PendingVote,
 } from '../../../sim/control-plane/etcd/raft/takenOver';
-import { area, getCenter } from '../../../viz/geometry';
+import { type Area, area, containsArea, getCenter, insetArea, type Point } from '../../../viz/geometry';
 import { createKitMark } from '../../../viz/kit/kitMark';
+import { createLabelMark } from '../../../viz/kit/label';
 import { createMessageMark, measureMessage } from '../../../viz/kit/message';
 import type { Mark } from '../../../viz/marks';
-import { asMoveTarget, createMoveHandle } from '../moveHandles';
+import { centerArea } from '../../hosts/ringGeometry';
+import { asMoveTarget, createMoveHandle, type MoveItem } from '../moveHandles';
 import type { Board, BoardInput } from '../roleView';
-import { layoutRaftStage, layoutWaiting } from './raftLayout';
+import { CLIENTS_KEY, layoutRaftStage } from './raftLayout';
 import { chooseShownData, toBoardScene } from './raftScene';
 import { createRaftStage, type RaftStage } from './raftStage';
-import { toMessageKey } from './raftWires';
+import { findFree, toMessageKey } from './raftWires';
 
 /** The distance from the edge of a shape to the center of the handle beside it. */
 const HANDLE_GAP = 27;
 const BALLOT_GAP = 10;
+const CLEARANCE = 4;
 const OUTLINE_GAP = 2;
+/** From the center of the handle for waiting to the end of its two lines. */
+const WAIT_HANDLE_HEIGHT = 56;
+
+type Side = 'left' | 'right';
 
 export function layoutMemberBoard(
   input: BoardInput<MemberBoard, MemberReason, RaftPicture>,
@@ -34,7 +41,7 @@ export function layoutMemberBoard(
   const scene = toBoardScene(picture, member, chosen);
   const stage = createRaftStage(scene, chooseShownData(scenario, member), input);
   const marks = layoutRaftStage(stage, true);
-  if (chosen === 'wait') return { marks: [...marks, ...layoutWaiting(stage)] };
+  if (chosen === 'wait') return { marks: [...marks, ...layoutWaiting(stage, marks)] };
   if (chosen !== null) return { marks };
   return member.pending.kind === 'vote'
     ? addVoteMoves(stage, marks, turn, member.pending)
@@ -43,59 +50,66 @@ export function layoutMemberBoard(
 
 /** Adds a ballot, a "grant" handle at the candidate, and a "reject" handle at its request. */
 function addVoteMoves(
-  { scene, texts, own: studentPlace, size, fontSize, getPlace }: RaftStage,
+  stage: RaftStage,
   marks: readonly Mark[],
   turn: Turn,
   { candidate, term }: PendingVote,
 ): Board {
-  const candidatePlace = getPlace(candidate);
-  const towardStudent = candidatePlace.x < studentPlace.x ? 1 : -1;
+  const { scene, texts, reach, fontSize, getPlace } = stage;
+  const [own, candidatePlace] = [getPlace(scene.you), getPlace(candidate)];
   const requestKey = toMessageKey({ from: candidate, to: scene.you, kind: 'requestVote', term });
-  const request =
-    marks.find(({ key }) => key === requestKey) ??
-    area(studentPlace.x, studentPlace.y - size, 0, 0);
-  const requestCenter = getCenter(request);
+  const candidateArea = centerArea(candidatePlace, 2 * reach);
+  const request = marks.find(({ key }) => key === requestKey) ?? candidateArea;
   // The ballot has the key of the message that it becomes, and so travels to the candidate.
-  const ballot = {
+  const item = {
     id: toMessageKey({ from: scene.you, to: candidate, kind: 'grant', term }),
     label: texts.ballotLabel,
     text: texts.ballot,
     kind: 'response',
     tone: 'etcd',
   } as const;
-  const ballotX = studentPlace.x - (size + measureMessage(ballot, fontSize).width) / 2 - BALLOT_GAP;
+  const { width, height } = measureMessage(item, fontSize);
+  const distance = reach + BALLOT_GAP + width / 2;
+  const ballots = [
+    { x: own.x + distance, y: own.y + height },
+    { x: own.x - distance, y: own.y },
+  ].map((at) => createMessageMark(item, { ...at, direction: { x: 0, y: 1 } }, fontSize));
+  const ballot = chooseFree(stage, ballots, marks);
+  const [inward, outward]: [Side, Side] = candidatePlace.x < own.x ? ['right', 'left'] : ['left', 'right'];
+  const grantItem = { option: 'grant', icon: 'check', text: texts.grant } as const;
+  const grant = chooseFree(stage, listHandlesBeside(turn, grantItem, candidateArea, [inward, outward]), [...marks, ballot]);
+  const rejectItem = { option: 'reject', icon: 'cross', text: texts.reject } as const;
+  const reject = chooseFree(stage, listHandlesBeside(turn, rejectItem, request, [outward, inward]), [...marks, ballot, grant]);
   return {
-    draggedKey: ballot.id,
+    draggedKey: ballot.key,
     marks: [
       ...marks.map((mark) =>
         mark.key === `member/${candidate}` ? asMoveTarget(mark, 'grant') : mark,
       ),
       ...[candidate, scene.you].flatMap((name) => outlineLastEntry(marks, name)),
-      createMessageMark(
-        ballot,
-        { x: ballotX, y: studentPlace.y, direction: { x: 0, y: -1 } },
-        fontSize,
-      ),
-      createMoveHandle(
-        turn,
-        {
-          option: 'grant',
-          icon: 'check',
-          text: texts.grant,
-          side: towardStudent > 0 ? 'right' : 'left',
-        },
-        { x: candidatePlace.x + towardStudent * (size / 2 + HANDLE_GAP), y: candidatePlace.y },
-      ),
-      createMoveHandle(
-        turn,
-        { option: 'reject', icon: 'cross', text: texts.reject },
-        {
-          x: requestCenter.x - towardStudent * (request.width / 2 + HANDLE_GAP),
-          y: requestCenter.y,
-        },
-      ),
+      ballot,
+      grant,
+      reject,
     ],
   };
+}
+
+/** The ways to put a move's handle beside `anchor`, with its text farther out or below it. */
+function listHandlesBeside(turn: Turn, item: MoveItem, anchor: Area, sides: readonly Side[]): Mark[] {
+  return sides.flatMap((side) => {
+    const x = side === 'left' ? anchor.x - HANDLE_GAP : anchor.x + anchor.width + HANDLE_GAP;
+    const center = { x, y: getCenter(anchor).y };
+    return [side, 'below' as const].map((textSide) =>
+      createMoveHandle(turn, { ...item, side: textSide }, center),
+    );
+  });
+}
+
+/** The first candidate that is inside the ring's area and covers no words, or else the first. */
+function chooseFree({ bounds }: RaftStage, candidates: readonly Mark[], marks: readonly Mark[]): Mark {
+  const inside = candidates.filter((mark) => containsArea(bounds, mark));
+  const worded = marks.filter(({ texts }) => texts?.length).map((mark) => insetArea(mark, -CLEARANCE, 0));
+  return findFree(inside, worded) ?? (candidates[0] as Mark);
 }
 
 /** A vote depends on the last entries alone. A level that draws no logs gets no outline. */
@@ -115,33 +129,52 @@ function outlineLastEntry(marks: readonly Mark[], member: string): Mark | [] {
 
 /** Adds a leader's two handles: commit the write (or answer the read), and wait for followers. */
 function addLeaderMoves(
-  { scene, texts, own: studentPlace, top, size }: RaftStage,
+  stage: RaftStage,
   marks: readonly Mark[],
   turn: Turn,
   { kind, acks }: PendingQuorum,
 ): Board {
+  const { scene, texts, reach, getPlace } = stage;
   const option = kind === 'commit' ? 'commit' : 'answer';
-  const draggedKey = `value/${scene.you}`;
-  const entryX = marks.find(({ key }) => key === draggedKey)?.x ?? studentPlace.x - size / 2;
   const icon = kind === 'commit' ? 'check' : 'send';
+  const item = { option, icon, text: texts.handles[option] } as const;
+  const own = getPlace(scene.you);
+  const clients = marks.find(({ key }) => key === CLIENTS_KEY) ?? area(0, 0, 0, 0);
+  // The answer's handle is on its way to the clients, or else under their terminal.
+  const answers = [
+    { at: { x: (clients.x + clients.width + own.x - reach) / 2, y: own.y - HANDLE_GAP / 2 }, side: 'below' } as const,
+    { at: { x: HANDLE_GAP - 8, y: clients.y + clients.height + HANDLE_GAP - 8 }, side: 'right' } as const,
+  ].map(({ at, side }) => createMoveHandle(turn, { ...item, side }, at));
   const hasAskedFollowers = kind === 'commit' || acks.length > 1;
-  const waitHandle = hasAskedFollowers
-    ? ({ icon: 'clock', text: texts.handles.wait } as const)
-    : ({ icon: 'ask', text: texts.handles.ask } as const);
+  const waitItem = hasAskedFollowers
+    ? ({ option: 'wait', icon: 'clock', text: texts.handles.wait } as const)
+    : ({ option: 'wait', icon: 'ask', text: texts.handles.ask } as const);
+  const waits = listWaitingPlaces(stage).map((at) => createMoveHandle(turn, waitItem, at));
   return {
-    draggedKey,
+    draggedKey: `value/${scene.you}`,
     marks: [
       ...marks.map((mark) => {
-        if (mark.key.startsWith('users')) return asMoveTarget(mark, option);
+        if (mark.key === CLIENTS_KEY) return asMoveTarget(mark, option);
         const isFollower = mark.key.startsWith('member/') && mark.key !== `member/${scene.you}`;
         return isFollower ? asMoveTarget(mark, 'wait') : mark;
       }),
-      createMoveHandle(
-        turn,
-        { option, icon, text: texts.handles[option], side: 'left' },
-        { x: entryX - HANDLE_GAP, y: studentPlace.y },
-      ),
-      createMoveHandle(turn, { option: 'wait', ...waitHandle }, top),
+      chooseFree(stage, answers, marks),
+      chooseFree(stage, waits, marks),
     ],
   };
+}
+
+/** Among the followers, or in a corner if one of them is at the bottom of the ring. */
+function listWaitingPlaces({ center, bounds }: RaftStage): Point[] {
+  const y = bounds.height - WAIT_HANDLE_HEIGHT;
+  return [center.x, WAIT_HANDLE_HEIGHT].map((x) => ({ x, y }));
+}
+
+/** While the leader waits for its followers, a clock replaces the button for the student's move. */
+export function layoutWaiting(stage: RaftStage, marks: readonly Mark[]): Mark[] {
+  const { scene, texts, fontSize } = stage;
+  if (!scene.isVeiled || !scene.round || scene.requests.at(-1)?.result !== 'waiting') return [];
+  const item = { id: 'waiting', text: texts.waiting, style: 'middle quiet', icon: 'clock' } as const;
+  const clocks = listWaitingPlaces(stage).map((at) => createLabelMark(item, at, fontSize));
+  return [chooseFree(stage, clocks, marks)];
 }

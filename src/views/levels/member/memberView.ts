@@ -8,10 +8,10 @@ import type { MemberBoard, RaftPicture } from '../../../scenario/levels/roles/me
 import type { PlayedTurn } from '../../../scenario/levels/types';
 import type { MemberReason, PendingVote } from '../../../sim/control-plane/etcd/raft/takenOver';
 import type { RoleContext, RoleView } from '../roleView';
-import { layoutMemberBoard } from './memberBoard';
+import { layoutMemberBoard, layoutWaiting } from './memberBoard';
 import { describeRaftPicture } from './memberNarration';
 import { type MemberLevelTexts, memberLevelTexts } from './memberTexts';
-import { layoutRaftStage, layoutWaiting } from './raftLayout';
+import { layoutRaftStage } from './raftLayout';
 import { chooseShownData, veilPicture } from './raftScene';
 import { createRaftStage } from './raftStage';
 
@@ -28,8 +28,8 @@ export const memberView: RoleView<MemberBoard, MemberReason, RaftPicture> = {
     const known = turns.at(-1)?.known;
     const scene = isVeiled ? veilPicture(picture, known?.pending) : { ...picture, isVeiled };
     const stage = createRaftStage(scene, chooseShownData(scenario, known), input);
-    const clock = turns.at(-1)?.choice === 'wait' ? layoutWaiting(stage) : [];
-    return [...layoutRaftStage(stage, input.isStudents), ...clock];
+    const marks = layoutRaftStage(stage, input.isStudents);
+    return turns.at(-1)?.choice === 'wait' ? [...marks, ...layoutWaiting(stage, marks)] : marks;
   },
   describeTurn({ known }, { lang, scenario }) {
     const texts = memberLevelTexts[lang];

@@ -1,32 +1,39 @@
 /**
- * Computes positions for the levels in which the student plays an etcd member: that member at the
- * bottom, its peers in an arc above, the users at its right, and an area for the logs.
+ * Divides the canvas of a level in which the student plays an etcd member. That member is at the top
+ * of etcd's ring, the clients are in the upper left corner, and the logs are beside or below it.
  */
 
 import type { Lang } from '../../../i18n/text';
 import { type Area, area, type Point } from '../../../viz/geometry';
+import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
+import { type RaftTexts, raftTexts } from '../../etcd/raftTexts';
+import { measureRing } from '../../etcd/ring/arrangeRing';
+import type { CaptionArea } from '../../etcd/ring/captions';
+import type { RingGeometry } from '../../etcd/ring/ringContext';
 import type { LevelCanvas } from '../roleView';
 import { type MemberLevelTexts, memberLevelTexts } from './memberTexts';
-import type { RaftScene, ShownData } from './raftScene';
+import { measureLogsHeight } from './raftLogs';
+import type { RaftScene, SceneMember, ShownData } from './raftScene';
 
-const RING = { maxWidth: 640, minRoomyWidth: 440, shareBesideLogs: 0.535, margin: 48 };
-/** The side of a cylinder, and the size of all texts. */
-const SIZES = { roomy: { size: 64, fontSize: 14 }, tight: { size: 52, fontSize: 12 } };
-const LOGS = { narrowShare: 0.34, wideHeight: 190, gap: 8 };
-/** With more than two peers, the outermost move down this share of the way to the played member. */
-const OUTER_DROP = 0.4;
+const LOGS = { width: 270, gap: 8 };
+/** In a higher area, the ring would give up its captions. */
+const MAX_HEIGHT_SHARE = 0.6;
 
-export interface RaftStage {
+export interface StagedMember extends SceneMember, Point {
+  /** Absent in a narrow ring. */
+  readonly caption: CaptionArea | undefined;
+}
+
+export interface RaftStage extends RingGeometry {
   readonly scene: RaftScene;
   readonly shownData: ShownData;
   readonly texts: MemberLevelTexts;
-  readonly size: number;
-  readonly fontSize: number;
+  readonly ringTexts: RaftTexts;
+  /** The ring's area. */
+  readonly bounds: Area;
   readonly logs: Area;
-  /** The centers of the played member, of the users, and of the gap between the upper peers. */
-  readonly own: Point;
-  readonly users: Point;
-  readonly top: Point;
+  /** Clockwise from the played member. */
+  readonly members: readonly StagedMember[];
   getPlace(member: string): Point;
 }
 
@@ -35,41 +42,42 @@ export function createRaftStage(
   shownData: ShownData,
   { canvas, lang }: { readonly canvas: LevelCanvas; readonly lang: Lang },
 ): RaftStage {
-  const { ring, logs } = divideCanvas(canvas, shownData);
-  const { size, fontSize } = ring.width >= RING.minRoomyWidth ? SIZES.roomy : SIZES.tight;
-  const captionRoom = size / 2 + 2 * fontSize;
-  const own = { x: ring.x + ring.width / 2, y: ring.height - captionRoom };
-  const top = { x: own.x, y: captionRoom };
-  const peers = scene.members.map(({ name }) => name).filter((name) => name !== scene.you);
-  const reach = Math.min(ring.width / 2 - RING.margin, (peers.length > 2 ? 4 : 2.8) * size);
-
-  function getPlace(member: string): Point {
-    const index = peers.indexOf(member);
-    if (index < 0) return own;
-    // From -1 for the leftmost peer to 1 for the rightmost.
-    const across = (2 * index) / Math.max(1, peers.length - 1) - 1;
-    const isOuter = peers.length > 2 && Math.abs(across) === 1;
-    const spread = Math.sign(across) * Math.abs(across) ** (reach < 3 * size ? 0.42 : 0.75);
-    return { x: own.x + spread * reach, y: top.y + (isOuter ? OUTER_DROP * (own.y - top.y) : 0) };
-  }
-
-  const users = { x: own.x + Math.min(ring.width / 2 - 3.25 * fontSize, 3.6 * size), y: own.y };
-  const texts = memberLevelTexts[lang];
-  return { scene, shownData, texts, size, fontSize, logs, own, users, top, getPlace };
+  const count = scene.members.length;
+  const { bounds, logs } = divideCanvas(canvas, shownData === 'logs' ? count : 0);
+  const { geometry, placeCaptions } = measureRing({
+    bounds,
+    count,
+    minFontSize: BASE_FONT_SIZE,
+    everShows: (layer) => layer === 'values' && shownData === 'values',
+  });
+  const { slots, center } = geometry;
+  const captions = placeCaptions(slots);
+  const first = scene.members.findIndex(({ name }) => name === scene.you);
+  const members = [...scene.members.slice(first), ...scene.members.slice(0, first)].map(
+    (member, i) => ({ ...member, ...(slots[i] ?? center), caption: captions[i] }),
+  );
+  return {
+    ...geometry,
+    ...{ scene, shownData, bounds, logs, members },
+    texts: memberLevelTexts[lang],
+    ringTexts: raftTexts[lang],
+    getPlace: (member) => slots[members.findIndex(({ name }) => name === member)] ?? center,
+  };
 }
 
-function divideCanvas({ width, height, isNarrow }: LevelCanvas, shownData: ShownData) {
-  if (shownData !== 'logs') {
-    const ringWidth = Math.min(width, RING.maxWidth);
-    return { ring: area((width - ringWidth) / 2, 0, ringWidth, height), logs: area(0, 0, 0, 0) };
+function divideCanvas({ width, height, isNarrow }: LevelCanvas, logCount: number) {
+  if (logCount === 0) {
+    const ringHeight = isNarrow ? height : Math.min(height, MAX_HEIGHT_SHARE * width);
+    return { bounds: area(0, 0, width, ringHeight), logs: area(0, 0, 0, 0) };
   }
+  const logsHeight = measureLogsHeight(logCount);
   if (isNarrow) {
-    const y = (1 - LOGS.narrowShare) * height;
-    return { ring: area(0, 0, width, y), logs: area(0, y, width, height - y) };
+    const y = height - logsHeight;
+    return { bounds: area(0, 0, width, y), logs: area(0, y, width, logsHeight) };
   }
-  const x = RING.shareBesideLogs * width + LOGS.gap;
+  const x = width - LOGS.width;
   return {
-    ring: area(0, 0, x - LOGS.gap, height),
-    logs: area(x, (height - LOGS.wideHeight) / 2, width - x, LOGS.wideHeight),
+    bounds: area(0, 0, x - LOGS.gap, height),
+    logs: area(x, (height - logsHeight) / 2, LOGS.width, logsHeight),
   };
 }

@@ -4,17 +4,20 @@
  */
 
 import type { PictureMessage } from '../../../scenario/levels/roles/memberMessages';
-import { areasOverlap, getRoutePosition } from '../../../viz/geometry';
-import { createLinkMark } from '../../../viz/kit/link';
+import { type Area, areasOverlap, getRoutePosition } from '../../../viz/geometry';
 import { createMessageMark, type MessageItem } from '../../../viz/kit/message';
 import { createTagMark, measureTag } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
-import { layoutBorders } from '../../etcd/ring/partition';
+import type { Connectivity } from '../../etcd/raftWorld';
+import { layoutLinks } from '../../etcd/ring/links';
+import { createDroppedMark } from '../../etcd/ring/messages';
+import { findBorders, layoutBorders } from '../../etcd/ring/partition';
+import { centerArea } from '../../hosts/ringGeometry';
 import type { RaftScene } from './raftScene';
 import type { RaftStage } from './raftStage';
 
-/** Places on a wire of the played member, as fractions of the way to the peer. */
-const WIRE = { lostMessage: 0.24, message: 0.56, cut: 0.62 };
+/** Fractions of the way along a wire, the best first. */
+const PLACES_ON_WIRE = [0.5, 0.58, 0.42, 0.66, 0.34];
 const MESSAGE_KINDS: Record<PictureMessage['kind'], MessageItem['kind']> = {
   requestVote: 'request',
   leads: 'request',
@@ -31,47 +34,35 @@ function isCut({ cuts }: RaftScene, a: string, b: string): boolean {
   return a !== b && cuts.some((ends) => ends.includes(a) && ends.includes(b));
 }
 
-/** Among many peers, a cut wire is left out, so that the sides of a partition stand apart. */
-export function layoutWires(stage: RaftStage): Mark[] {
-  const { scene, texts, getPlace } = stage;
-  const { you, isVeiled, round } = scene;
-  const members = scene.members.toSorted((a, b) => Number(b.name === you) - Number(a.name === you));
-  const partition = layoutPartition(
-    stage,
-    members.map(({ name }) => name),
-  );
-  const wires = members.flatMap((a, i) =>
-    members.slice(i + 1).flatMap((b): Mark | [] => {
-      const isOwn = a.name === you;
-      const isBroken = isCut(scene, a.name, b.name);
-      const isUnused = a.role === 'down' || b.role === 'down';
-      if (!isOwn && (isVeiled || (members.length > 3 && (isBroken || isUnused)))) return [];
-      const link = { id: `link/${a.name}/${b.name}`, route: [getPlace(a.name), getPlace(b.name)] };
-      if (isBroken) {
-        const label = texts.cutLabel(a.name, b.name);
-        if (partition.length > 0) return createLinkMark({ ...link, label });
-        return createLinkMark({ ...link, state: 'cut', label, cutAt: isOwn ? WIRE.cut : 0.5 });
-      }
-      if (isUnused) return createLinkMark({ ...link, state: 'unused' });
-      const hasAcked = isOwn && round?.acks.includes(b.name);
-      return createLinkMark({ ...link, tone: hasAcked ? 'etcd' : undefined });
-    }),
-  );
-  return [...wires, ...partition];
+/** A veiled scene has only the wires of the played member. */
+export function layoutWires({ scene, ringTexts, members, bounds, fontSize }: RaftStage): Mark[] {
+  const network = toConnectivity(scene);
+  const hosts = members.map(({ name, role, x, y }) => {
+    return { name, x, y, status: role === 'down' ? 'stopped' : 'running' } as const;
+  });
+  const [own, ...peers] = hosts;
+  const groups = scene.isVeiled && own ? peers.map((peer) => [own, peer]) : [hosts];
+  const getLabel = scene.isVeiled ? undefined : ringTexts.link;
+  return [
+    ...groups.flatMap((group) => layoutLinks(group, network, fontSize, getLabel)),
+    ...layoutBorders(findBorders(hosts, network, bounds), '', fontSize).slice(0, 1),
+  ];
 }
 
-/** Draws a partition as one red line, if a single line can cross exactly the cut links. */
-function layoutPartition({ scene, fontSize, getPlace }: RaftStage, names: string[]): Mark[] {
-  const areApart = (a: string, b: string) =>
-    isCut(scene, scene.you, a) !== isCut(scene, scene.you, b);
-  if (names.some((a) => names.some((b) => isCut(scene, a, b) !== areApart(a, b)))) return [];
-  const [first, second, third] = names.flatMap((name, i) => {
-    const neighbor = names.at(i - 1) ?? name;
-    const wire = [getPlace(name), getPlace(neighbor)];
-    return areApart(name, neighbor) ? getRoutePosition(wire, 0.5) : [];
+/** The cuts are a partition if they are exactly those between the played member's side and the rest. */
+function toConnectivity(scene: RaftScene): Connectivity {
+  const names = scene.members.map(({ name }) => name);
+  const isAway = (name: string) => isCut(scene, scene.you, name);
+  const isPartition = names.every((a) =>
+    names.every((b) => isCut(scene, a, b) === (isAway(a) !== isAway(b))),
+  );
+  const sides = [names.filter((name) => !isAway(name)), names.filter(isAway)].map((members, i) => {
+    return { letter: i === 0 ? 'A' : 'B', members, majority: 2 * members.length > names.length };
   });
-  if (!first || !second || third) return [];
-  return layoutBorders([[first, first, second, second]], '', fontSize).slice(0, 1);
+  return {
+    sides: isPartition ? sides : [],
+    cuts: scene.cuts.flatMap(([a, b]) => [{ from: a, to: b }, { from: b, to: a }]),
+  };
 }
 
 /** Draws the latest message on each link, without its text if that would cover another shape. */
@@ -91,11 +82,10 @@ export function layoutWireMessages(stage: RaftStage, obstacles: readonly Mark[])
   const byWire = new Map(
     [...current, ...acks].map((message) => [[message.from, message.to].sort().join(), message]),
   );
-  const marks = hasGivenUp ? layoutNoResponseTags(stage) : [];
+  const marks = hasGivenUp ? layoutNoResponseTags(stage, obstacles) : [];
   for (const wire of [...byWire.keys()].sort()) {
-    const mark = listMessageCandidates(stage, byWire.get(wire) as PictureMessage).find(
-      (look) => ![...obstacles, ...marks].some((other) => areasOverlap(other, look)),
-    );
+    const candidates = listMessageCandidates(stage, byWire.get(wire) as PictureMessage);
+    const mark = findFree(candidates, [...obstacles, ...marks]);
     if (mark) marks.push(mark);
   }
   return marks;
@@ -105,23 +95,29 @@ export function layoutWireMessages(stage: RaftStage, obstacles: readonly Mark[])
 function listMessageCandidates(stage: RaftStage, message: PictureMessage): Mark[] {
   const { scene, texts, fontSize, getPlace } = stage;
   const { from, to, kind } = message;
-  const words = kind === 'append' ? (message.write ?? '') : texts.messages[kind];
-  const isLost = MESSAGE_KINDS[kind] === 'request' && from === scene.you && isCut(scene, from, to);
-  const outward = isLost ? WIRE.lostMessage : WIRE.message;
-  const fraction = to === scene.you ? 1 - outward : outward;
+  const wordings = listWordings(stage, message);
   const item = {
     id: toMessageKey(message),
-    label: texts.messageLabel(from, to, words),
+    label: texts.messageLabel(from, to, wordings[0] ?? ''),
     kind: MESSAGE_KINDS[kind],
     tone: kind === 'grant' && scene.rivals.includes(to) ? 'fail' : 'etcd',
   } as const;
   const origin = getPlace(from);
-  return (isLost ? [''] : [words, '']).flatMap((text) =>
-    [fraction, 0.5].map((share) => {
-      const place = getRoutePosition([origin, getPlace(to)], share);
-      return { ...createMessageMark({ ...item, text }, place, fontSize), origin };
-    }),
-  );
+  const places = PLACES_ON_WIRE.map((share) => getRoutePosition([origin, getPlace(to)], share));
+  const isLost = MESSAGE_KINDS[kind] === 'request' && from === scene.you && isCut(scene, from, to);
+  const marks = isLost
+    ? places.map((place) => createDroppedMark(item, place, fontSize))
+    : [...wordings, ''].flatMap((text) =>
+        places.map((place) => createMessageMark({ ...item, text }, place, fontSize)),
+      );
+  return marks.map((mark) => ({ ...mark, origin }));
+}
+
+/** A message has the same words as in the opened etcd. */
+function listWordings({ texts, ringTexts }: RaftStage, { kind, write = '' }: PictureMessage): string[] {
+  const { vote, yes, no, leads, store, stored } = ringTexts.messages;
+  if (kind === 'append') return [store(write), write];
+  return [{ ...texts.messages, requestVote: vote, grant: yes, reject: no, leads, stored }[kind]];
 }
 
 export function toMessageKey({ from, to, kind, term }: PictureMessage): string {
@@ -129,14 +125,23 @@ export function toMessageKey({ from, to, kind, term }: PictureMessage): string {
 }
 
 /** Marks each peer that never responded, unless a cut wire already says why. */
-function layoutNoResponseTags({ scene, texts, own, fontSize, getPlace }: RaftStage): Mark[] {
-  return scene.members
-    .filter(({ name }) => !scene.round?.acks.includes(name) && !isCut(scene, scene.you, name))
-    .map(({ name }) => {
-      const tag = { id: `silence/${name}`, label: texts.silenceLabel(name), text: texts.silence };
-      const { width, height } = measureTag(tag, fontSize);
-      const { x, y } = getRoutePosition([own, getPlace(name)], WIRE.message);
-      const at = { x: x - width / 2, y: y - height / 2 };
-      return createTagMark({ ...tag, tone: 'fail' }, at, fontSize);
+function layoutNoResponseTags(stage: RaftStage, obstacles: readonly Mark[]): Mark[] {
+  const { scene, texts, fontSize, getPlace } = stage;
+  const tags: Mark[] = [];
+  for (const { name } of scene.members) {
+    if (scene.round?.acks.includes(name) || isCut(scene, scene.you, name)) continue;
+    const tag = { id: `silence/${name}`, label: texts.silenceLabel(name), text: texts.silence };
+    const { width, height } = measureTag(tag, fontSize);
+    const candidates = PLACES_ON_WIRE.map((share) => {
+      const center = getRoutePosition([getPlace(scene.you), getPlace(name)], share);
+      return createTagMark({ ...tag, tone: 'fail' }, centerArea(center, width, height), fontSize);
     });
+    tags.push(findFree(candidates, [...obstacles, ...tags]) ?? (candidates[0] as Mark));
+  }
+  return tags;
+}
+
+/** The first of the marks that covers no obstacle. */
+export function findFree(candidates: readonly Mark[], obstacles: readonly Area[]): Mark | undefined {
+  return candidates.find((mark) => !obstacles.some((other) => areasOverlap(other, mark)));
 }

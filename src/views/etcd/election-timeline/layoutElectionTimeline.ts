@@ -11,7 +11,7 @@ import type {
   CampaignsView,
   MemberView,
 } from '../../../sim/control-plane/etcd/viewTypes';
-import { type Area, area, getCenter } from '../../../viz/geometry';
+import { type Area, area, getCenter, insetArea } from '../../../viz/geometry';
 import { createAxisMark } from '../../../viz/kit/axis';
 import { createBoxMark } from '../../../viz/kit/box';
 import { createLabelMark } from '../../../viz/kit/label';
@@ -21,7 +21,6 @@ import { splitStack } from '../../../viz/stack';
 import { getPointBetween } from '../../hosts/ringGeometry';
 import { createCylinder } from '../cylinder';
 import { raftTexts } from '../raftTexts';
-import type { EtcdLayoutInput } from './etcdLayoutInput';
 import { layoutOutages, layoutTimeLimit, layoutTimeoutRuler, layoutTimers } from './layoutOutages';
 import {
   cutOutPeriods,
@@ -31,14 +30,15 @@ import {
   type PastOutage,
   type RoleSpan,
 } from './roleSpans';
-import { timelineAndZonesTexts } from './timelineAndZonesTexts';
-import { type Context, createBar, getRoundTrip, placeBar } from './timelineParts';
+import { timelineTexts } from './timelineTexts';
+import { type Context, createBar, getRoundTrip, placeBar, type TimelineInput } from './timelineParts';
 
 const SECOND = 1_000_000;
 const AXIS_INTERVALS = 5;
 
-export function layoutElectionTimeline(input: EtcdLayoutInput, view: CampaignsView): Mark[] {
-  const { bounds, fontSize, world, instant, lang } = input;
+export function layoutElectionTimeline(input: TimelineInput, view: CampaignsView): Mark[] {
+  const { fontSize, world, instant, lang } = input;
+  const bounds = insetArea(input.bounds, 0.01 * input.bounds.width, 2);
   const hasOutages = view.plannedOutages.length + view.outages.length > 0;
   const [heading, limit, body, axis, rulers] = splitStack(bounds, [
     2 * fontSize,
@@ -65,7 +65,7 @@ export function layoutElectionTimeline(input: EtcdLayoutInput, view: CampaignsVi
       .flatMap(({ name }) => listRoleSpans(view, name, instant.at))
       .flatMap((span) => cutOutPeriods(span, [...outages, ...timers])),
     toX: (micros) => left + width * Math.min(1, micros / view.until),
-    formatTime: (micros) => timelineAndZonesTexts[lang].seconds(formatSeconds(micros)),
+    formatTime: (micros) => timelineTexts[lang].seconds(formatSeconds(micros)),
     getLane: (member) => lanes[world.members.findIndex(({ name }) => name === member)] ?? body,
   };
   const ticks = range(AXIS_INTERVALS + 1)
@@ -97,7 +97,7 @@ function createHeading(context: Context, box: Area): Mark {
 
 function describeResult(context: Context) {
   const { spans, world, lang, instant, view, formatTime } = context;
-  const texts = timelineAndZonesTexts[lang];
+  const texts = timelineTexts[lang];
   const quorum = getQuorumSize(world.members.length);
   const failed = spans.filter(({ hasFailed }) => hasFailed);
   const leader = spans.find(({ role }) => role === 'leader');
@@ -118,7 +118,7 @@ function describeResult(context: Context) {
 /** Says what the outages so far have led to. A living leader's replacement stays in the heading. */
 function describeSuccession(context: Context, firstLeader: RoleSpan) {
   const { spans, outages, view, lang, instant, formatTime } = context;
-  const texts = timelineAndZonesTexts[lang];
+  const texts = timelineTexts[lang];
   const findSuccessor = ({ at }: PastOutage, until = instant.at) =>
     view.changes.find((it) => it.role === 'leader' && it.at > at && it.at <= until);
   const replaced = outages.find(
@@ -139,7 +139,7 @@ function describeSuccession(context: Context, firstLeader: RoleSpan) {
 
 function layoutLane(context: Context, { id, name, timer }: MemberView): Mark[] {
   const { fontSize, lang, hasOutages } = context;
-  const texts = timelineAndZonesTexts[lang];
+  const texts = timelineTexts[lang];
   const lane = context.getLane(name);
   const { y } = getCenter(lane);
   const spans = context.spans.filter(({ member }) => member === name);
@@ -254,7 +254,7 @@ function layoutLeaderArrows(context: Context): Mark[] {
         x: toX(answer.dueAt) + fontSize / 3,
         y: Math.max(getLane(name).y, getLane(leader.member).y),
       };
-      const { tooLate, inTime } = timelineAndZonesTexts[lang];
+      const { tooLate, inTime } = timelineTexts[lang];
       const note = isLate
         ? { id: `late ${name}`, text: tooLate, style: 'strong no' }
         : { id: `timely ${name}`, text: inTime, style: 'strong' };
@@ -287,7 +287,7 @@ function layoutRulers(context: Context, box: Area): Mark[] {
   const [member] = world.members;
   const roundTrip = getRoundTrip(context);
   if (member === undefined || roundTrip === undefined) return [];
-  const texts = timelineAndZonesTexts[lang];
+  const texts = timelineTexts[lang];
   const { electionTimeout, customTimeouts } = member;
   const min = Math.min(electionTimeout, customTimeouts?.min ?? electionTimeout);
   const max = customTimeouts?.max ?? 2 * electionTimeout;

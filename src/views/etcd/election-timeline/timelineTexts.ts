@@ -1,7 +1,4 @@
-/**
- * The labels in etcd's election timeline and in its picture of members in zones. A key that ends in
- * `Why` is the explanation that a click shows.
- */
+/** The election timeline's labels. A key that ends in `Why` is the explanation that a click shows. */
 
 const en = {
   seconds: (number: string) => `${number} s`,
@@ -40,16 +37,6 @@ const en = {
   /** `best` is the most votes that any failed candidate got. */
   electionsFailed: (elections: number, best: number, quorum: number) =>
     `${elections === 1 ? 'Election' : `${elections} elections`} failed: ${best} of ${quorum} needed votes`,
-  zone: (name: string) => `zone ${name}`,
-  zoneWhy: (name: string, count: number) => `Members in zone ${name}: ${count}`,
-  /** The note on a zone whose members are all stopped. */
-  zoneDown: 'down',
-  replica: (name: string, entry: string) => `${name} stores ${entry}.`,
-  running: (count: number, total: number) => `${count} of ${total} up`,
-  quorum: (count: number) => `quorum: ${count}`,
-  quorumWhy: (quorum: number, total: number) =>
-    `A write needs ${quorum} of all ${total} members. Stopped members count toward the total.`,
-  outcomes: { waiting: 'waiting', ok: 'OK', failed: 'failed', unknown: 'timed out' },
 };
 
 const ko: typeof en = {
@@ -85,15 +72,6 @@ const ko: typeof en = {
   noLeader: (time) => `${time} 동안 리더 없음`,
   electionsFailed: (elections, best, quorum) =>
     `선거 ${elections === 1 ? '' : `${elections}번 `}실패: ${quorum}표가 필요한데 최다 ${best}표`,
-  zone: (name) => `영역 ${name}`,
-  zoneWhy: (name, count) => `영역 ${name}의 멤버는 ${count}개예요.`,
-  zoneDown: '꺼짐',
-  replica: (name, entry) => `${name}에 저장된 값: ${entry}`,
-  running: (count, total) => `${total}개 중 ${count}개 동작`,
-  quorum: (count) => `쿼럼 ${count}개`,
-  quorumWhy: (quorum, total) =>
-    `쓰기에는 전체 ${total}개 중 ${quorum}개가 필요해요. 꺼진 멤버도 전체 수에 들어가요.`,
-  outcomes: { waiting: '대기 중', ok: '성공', failed: '실패', unknown: '시간 초과' },
 };
 
-export const timelineAndZonesTexts = { en, ko } as const;
+export const timelineTexts = { en, ko } as const;

@@ -4,10 +4,16 @@ import type { CampaignsView } from '../../../sim/control-plane/etcd/viewTypes';
 import { type Area, area, getCenter } from '../../../viz/geometry';
 import { type BoxItem, createBoxMark } from '../../../viz/kit/box';
 import { fitMarkText, type Mark } from '../../../viz/marks';
-import type { EtcdLayoutInput } from './etcdLayoutInput';
+import type { FigureProps } from '../../../hooks/viewProps';
+import type { RaftWorld } from '../raftWorld';
 import type { PastOutage, PastTimer, RoleSpan } from './roleSpans';
 
-export interface Context extends EtcdLayoutInput {
+export interface TimelineInput extends Pick<FigureProps, 'instant' | 'bounds' | 'show' | 'lang'> {
+  readonly world: RaftWorld;
+  readonly fontSize: number;
+}
+
+export interface Context extends TimelineInput {
   readonly view: CampaignsView;
   readonly spans: readonly RoleSpan[];
   readonly outages: readonly PastOutage[];

@@ -11,13 +11,13 @@ import { createArrowMark } from '../../../viz/kit/link';
 import { pathData } from '../../../viz/kit/paths';
 import type { Mark } from '../../../viz/marks';
 import { splitStack } from '../../../viz/stack';
-import { timelineAndZonesTexts } from './timelineAndZonesTexts';
+import { timelineTexts } from './timelineTexts';
 import { type Context, createBar, getRoundTrip, placeBar } from './timelineParts';
 
 /** Draws a member's outages: past ones as solid bars, and future ones as outlines. */
 export function layoutOutages(context: Context, id: string, name: string): Mark[] {
   const { view, outages, instant, lang, fontSize } = context;
-  const texts = timelineAndZonesTexts[lang];
+  const texts = timelineTexts[lang];
   const label = texts.outageWhy(name);
   const leader = context.spans.find(({ role, end }) => role === 'leader' && end === instant.at);
   const past = outages
@@ -49,7 +49,7 @@ export function layoutOutages(context: Context, id: string, name: string): Mark[
 /** Draws a member's timers: filled as far as they have run, and an outline for the rest. */
 export function layoutTimers(context: Context, id: string, name: string): Mark[] {
   const { timers, instant, lang, fontSize, formatTime } = context;
-  const texts = timelineAndZonesTexts[lang];
+  const texts = timelineTexts[lang];
   const label = texts.timerWhy(name);
   return timers
     .filter(({ member }) => member === name)
@@ -79,7 +79,7 @@ export function layoutTimeLimit(context: Context, row: Area, bottom: number): Ma
   const last = view.plannedOutages.at(-1);
   if (last === undefined || context.show.has('standalone')) return [];
   const [left, right, { y }] = [toX(last.at), toX(view.until), getCenter(row)];
-  const text = timelineAndZonesTexts[lang].timeLimit(formatTime(view.until - last.at));
+  const text = timelineTexts[lang].timeLimit(formatTime(view.until - last.at));
   const at = { x: (left + right) / 2, y };
   const label = createLabelMark({ id: 'limit', text, style: 'middle' }, at, fontSize);
   const arrows = [
@@ -99,7 +99,7 @@ export function layoutTimeoutRuler(context: Context, box: Area): Mark[] {
   const [member] = world.members;
   const roundTrip = getRoundTrip(context);
   if (member === undefined || !roundTrip) return [];
-  const texts = timelineAndZonesTexts[lang];
+  const texts = timelineTexts[lang];
   const { electionTimeout: timeout, customTimeouts } = member;
   const start = (view.plannedOutages[0] ?? view.outages[0])?.at ?? 0;
   const [barRow, nameRow] = splitStack(box, [{ grow: 1 }, { grow: 1 }]);
