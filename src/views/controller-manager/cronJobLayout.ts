@@ -9,11 +9,12 @@ import { type Area, area, areasOverlap, insetArea } from '../../viz/geometry';
 import { createBoxMark } from '../../viz/kit/box';
 import { createKitMark } from '../../viz/kit/kitMark';
 import { createLabelMark } from '../../viz/kit/label';
+import { LATE_SPAN } from '../../viz/kit/lanes';
 import { createNoteMark, type Paragraph } from '../../viz/kit/note';
 import { buildRect } from '../../viz/kit/paths';
 import { createStoredObjectMark } from '../../viz/kit/storedObject';
 import type { Mark } from '../../viz/marks';
-import { type JobsContext, LATE_SPAN } from './jobAttemptsLayout';
+import type { JobsContext } from './jobAttemptsLayout';
 
 const HOUR_SECONDS = 3_600;
 /** The width of the column with the CronJob and the clock. */

@@ -1,17 +1,23 @@
 /** Layout of a Job's attempts: a staircase of pods along a time axis. Each step is a backoff. */
 
 import type { Size } from '../../scenario/format/size';
-import { SECOND } from '../../sim/base/kernel/time';
 import type {
   JobsView,
   WorkloadTimeline,
 } from '../../sim/cluster/inspection/controller-manager/jobsView';
-import { getTimeTicks } from '../../viz/axis';
 import { type Area, area } from '../../viz/geometry';
-import { createAxisMark } from '../../viz/kit/axis';
 import { createBoxMark } from '../../viz/kit/box';
 import { createKitMark } from '../../viz/kit/kitMark';
 import { createLabelMark } from '../../viz/kit/label';
+import {
+  createMomentLine,
+  createSpanMark,
+  createTimeAxis,
+  createTimeScale,
+  LATE_SPAN,
+  placeSpan,
+  TIME_UNITS,
+} from '../../viz/kit/lanes';
 import { createArrowMark, createLinkMark } from '../../viz/kit/link';
 import { createNoteMark } from '../../viz/kit/note';
 import { createPodMark } from '../../viz/kit/pod';
@@ -28,8 +34,6 @@ export interface JobsContext extends SheetInput, Size {
   readonly labels: (typeof texts)['en'];
 }
 
-/** Marks that show how an interval ended appear after its bar has grown. */
-export const LATE_SPAN = [0.8, 1] as const;
 const POD_WIDTH = 100;
 
 export function layoutJobAttempts(ctx: JobsContext, job: WorkloadTimeline): Mark[] {
@@ -43,7 +47,8 @@ export function layoutJobAttempts(ctx: JobsContext, job: WorkloadTimeline): Mark
   const span = Math.max(deadline === null ? usualSpan : Math.max(90, deadline + 20), until - since);
   const podX = isNarrow ? 0 : 136;
   const left = podX + POD_WIDTH + 10;
-  const toX = (time: number) => left + (Math.max(0, time - since) / span) * (width - left - 4);
+  const scale = createTimeScale({ from: since, to: since + span, second: 1 }, left, width - 4);
+  const { toX } = scale;
   const axisY = height - 24;
   const sheet = area(0, deployment ? axisY / 2 : 12, 120, 44);
   const outageEnd = job.failsUntil !== null && job.failsUntil > since ? job.failsUntil : null;
@@ -78,7 +83,7 @@ export function layoutJobAttempts(ctx: JobsContext, job: WorkloadTimeline): Mark
         // A half-full pod still runs, and a Job's failed pod does not.
         hasFailed ? { ...pod, parts: pod.parts?.filter(({ fill }) => fill !== 'tint') ?? [] } : pod,
         ...wait,
-        createBoxMark(
+        createSpanMark(
           {
             ...bar,
             tone: hasFailed ? 'fail' : item.tone,
@@ -86,7 +91,7 @@ export function layoutJobAttempts(ctx: JobsContext, job: WorkloadTimeline): Mark
             // This moves the cross to the bar's start, which is what the outage has hit.
             ...(hasFailed && from < (job.failsUntil ?? 0) && { details: [] }),
           },
-          area(toX(from), rowY - 11, Math.max(outcome === 'runs' ? 2 : 9, toX(to) - toX(from)), 22),
+          placeSpan(scale, { y: rowY - 11, height: 22 }, from, to, outcome === 'runs' ? 2 : 9),
         ),
         ...(restartedAt === null ? [] : layoutRestart(id, restartedAt, rowY)),
       ];
@@ -97,7 +102,7 @@ export function layoutJobAttempts(ctx: JobsContext, job: WorkloadTimeline): Mark
     const x = toX(at);
     const item = { id: `restart of ${id}`, text: labels.restarted, label: labels.neverFinishes };
     return [
-      createLinkMark({ id: `exit of ${id}`, route: [y - 11, y + 16].map((y) => ({ x, y })) }),
+      createMomentLine({ id: `exit of ${id}` }, scale, at, [y - 11, y + 16]),
       createLabelMark({ ...item, style: 'middle strong' }, { x, y: y + 25 }),
     ].map((mark) => ({ ...mark, timeSpan: LATE_SPAN }));
   }
@@ -111,7 +116,7 @@ export function layoutJobAttempts(ctx: JobsContext, job: WorkloadTimeline): Mark
     y: number,
   ): Mark[] {
     if (seconds === 0) return [];
-    const [start, end] = [toX(from), Math.min(width - 4, toX(from + seconds))];
+    const [start, end] = [toX(from), toX(from + seconds)];
     const isOverdue = isAwaited && job.reason === 'DeadlineExceeded';
     const limit = Math.min(end, deadline === null ? end : toX(job.since + deadline));
     const style = isOverdue ? 'strong no' : 'quiet';
@@ -175,9 +180,9 @@ export function layoutJobAttempts(ctx: JobsContext, job: WorkloadTimeline): Mark
     const text = isExceeded ? job.reason : labels.timeLimit(seconds);
     const style = `right strong ${isExceeded ? 'no' : ''}`;
     const right = Math.min(width, x + measureText(text, 13, style) / 2);
-    const route = [top + 10, axisY].map((y) => ({ x, y }));
+    const line = { id: 'deadline line', tone: isExceeded ? 'fail' : 'ink' } as const;
     return [
-      createLinkMark({ id: 'deadline line', route, tone: isExceeded ? 'fail' : 'ink' }),
+      createMomentLine(line, scale, job.since + seconds, [top + 10, axisY]),
       createLabelMark(
         { id: 'deadline', text, label: labels.timeLimitHint, style },
         { x: right, y: top },
@@ -189,7 +194,7 @@ export function layoutJobAttempts(ctx: JobsContext, job: WorkloadTimeline): Mark
   /** The stretch of the axis in which a pod that starts will fail. */
   function layoutOutage(end: number, top: number): Mark[] {
     const item = { label: labels.outageHint, tone: 'fail' } as const;
-    const stretch = area(left, top, Math.min(toX(end), width) - left, axisY - top);
+    const stretch = placeSpan(scale, { y: top, height: axisY - top }, since, end);
     return [
       createKitMark('flow', { id: 'outage' }, 'fail', stretch, { body: { fill: 'wash' } }),
       createLabelMark(
@@ -202,14 +207,9 @@ export function layoutJobAttempts(ctx: JobsContext, job: WorkloadTimeline): Mark
   const createSheet = ({ id, name }: WorkloadTimeline, kind: string, label: string, at: Area) =>
     createStoredObjectMark({ id, name, kind, label }, at);
   const y = sheet.y + rowOffset;
-  const ticks = getTimeTicks(0, span * SECOND, (span * SECOND * 44) / (width - left)).map((tick) =>
-    tick.at === 0 ? { ...tick, text: labels.seconds(0) } : tick,
-  );
+  const axis = { id: `scale ${span}`, label: labels.scale, units: TIME_UNITS[ctx.lang] };
   const marks = [
-    createAxisMark(
-      { id: `scale ${span}`, label: labels.scale, ticks, scale: (at) => toX(since + at / SECOND) },
-      { x: left, y: axisY, width: width - left },
-    ),
+    createTimeAxis({ ...axis, origin: since }, scale, axisY),
     createSheet(job, 'Job', labels.retries, sheet),
     ...(deadline === null ? [] : layoutDeadline(deadline, y - 24)),
     ...(outageEnd === null ? [] : layoutOutage(outageEnd, y - 15)),

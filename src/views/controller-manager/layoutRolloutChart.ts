@@ -3,12 +3,13 @@
  * a pod waited for a node.
  */
 
+import { SECOND } from '../../sim/base/kernel/time';
 import type { RolloutChartView } from '../../sim/cluster/inspection/controller-manager/rolloutChartView';
-import { type Area, area, clamp } from '../../viz/geometry';
+import { type Area, area } from '../../viz/geometry';
 import { createBoxMark } from '../../viz/kit/box';
 import { createLabelMark } from '../../viz/kit/label';
+import { createSpanMark, createTimeScale, placeSpan } from '../../viz/kit/lanes';
 import { assignLayer, type Mark, type Tone } from '../../viz/marks';
-import { measureText } from '../../viz/text';
 import type { texts } from './workloadTexts';
 
 interface RolloutChartInput {
@@ -37,12 +38,14 @@ export function layoutRolloutChart(input: RolloutChartInput, bounds: Area): Mark
     bounds.width - NAME_WIDTH - 2,
     bounds.height - WAIT_HEIGHT - 4,
   );
-  const getX = (at: number): number =>
-    track.x + track.width * clamp((Math.min(at, now) - view.from) / (view.until - view.from), 0, 1);
+  const range = { from: view.from, to: view.until, second: SECOND };
+  const scale = createTimeScale(range, track.x, track.x + track.width);
+  const place = (lane: Area, from: number, to: number | null = null): Area =>
+    placeSpan(scale, lane, Math.min(from, now), Math.min(to ?? now, now));
   const unit = track.height / Math.max(1, desired);
   const label = labels.roundsHint;
   const columns = view.samples.flatMap(({ at, ready }, i) => {
-    const [x, width] = [getX(at), getX(view.samples[i + 1]?.at ?? now) - getX(at)];
+    const { x, width } = place(track, at, view.samples[i + 1]?.at);
     if (width < MIN_WIDTH) return [];
     let filled = 0;
     // The rest of a column is the pods that are missing.
@@ -64,12 +67,10 @@ export function layoutRolloutChart(input: RolloutChartInput, bounds: Area): Mark
   const waits = view.waits
     .filter(({ from, to }) => (to ?? now) - from >= MIN_WAIT_MICROS)
     .map(({ from, to }) => {
-      const width = getX(to ?? now) - getX(from);
-      const names = to === null ? [labels.noNode] : [labels.waited, labels.noNode];
-      const text = names.find((name) => measureText(name, 12) + 12 <= width) ?? '';
-      return createBoxMark(
-        { id: `wait ${from}`, label: labels.waitHint, variant: 'solid', tone: 'fail', text },
-        area(getX(from), bounds.y, width, WAIT_HEIGHT),
+      const wordings = to === null ? [labels.noNode] : [labels.waited, labels.noNode];
+      return createSpanMark(
+        { id: `wait ${from}`, label: labels.waitHint, variant: 'solid', tone: 'fail', wordings },
+        place({ ...bounds, height: WAIT_HEIGHT }, from, to),
       );
     });
   const toSeconds = (at: number): number => Math.round(Math.max(0, at - view.from) / 1e6);

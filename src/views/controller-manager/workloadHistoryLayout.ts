@@ -9,11 +9,18 @@ import type {
   WorkloadHistory,
 } from '../../explain/object-history/workloadHistory';
 import type { Size } from '../../scenario/format/size';
-import { getTimeTicks } from '../../viz/axis';
+import { SECOND } from '../../sim/base/kernel/time';
 import { type Area, area } from '../../viz/geometry';
-import { createAxisMark } from '../../viz/kit/axis';
 import { createBoxMark } from '../../viz/kit/box';
 import { createKitMark } from '../../viz/kit/kitMark';
+import {
+  createMomentLine,
+  createSpanMark,
+  createTimeAxis,
+  createTimeScale,
+  placeSpan,
+  type TimeScale,
+} from '../../viz/kit/lanes';
 import { createLinkMark } from '../../viz/kit/link';
 import { createPodMark, type PodItem } from '../../viz/kit/pod';
 import {
@@ -37,7 +44,7 @@ interface LayoutContext extends Size {
   /** The x where the time axis starts, and the y of the chart's zero line. */
   readonly left: number;
   readonly baselineY: number;
-  readonly timeToX: (at: number) => number;
+  readonly scale: TimeScale;
   readonly podItems: ReadonlyMap<string, PodItem>;
   readonly tone: Tone;
 }
@@ -64,8 +71,7 @@ export function layoutWorkloadHistory(
       ? shortfall.retryAt
       : null;
   const to = Math.max(now, retry ?? 0, from + 1_000_000);
-  const span = size.width - left - 2;
-  const timeToX = (at: number) => left + (span * (Math.max(from, at) - from)) / (to - from);
+  const scale = createTimeScale({ from, to, second: SECOND }, left, size.width - 2);
   const rowsHeight = groups.reduce((sum, { count }) => sum + 1 + count, 0) * ROW_HEIGHT;
   const baselineY = Math.max(
     // In a short frame the chart takes priority over all but four rows.
@@ -86,21 +92,19 @@ export function layoutWorkloadHistory(
   const podItems = new Map(items.map((item) => [item.id, item]));
   const ownTone = items[0]?.tone ?? 'w0';
   const tone = ownTone === NEW_VERSION_TONE ? 'w0' : ownTone;
-  const ctx = { ...size, history, now, labels, left, baselineY, timeToX, podItems, tone } as const;
-  const ticks = getTimeTicks(from, to, ((to - from) * 64) / span);
-  const route = [0, baselineY].map((y) => ({ x: timeToX(now), y }));
+  const ctx = { ...size, history, now, labels, left, baselineY, scale, podItems, tone } as const;
   const marks = [
     ...layoutChart(ctx),
-    createAxisMark({ id: 'axis', ticks, scale: timeToX }, { x: left, y: baselineY, width: span }),
+    createTimeAxis({ id: 'axis', units: labels.timeUnits }, scale, baselineY),
     ...layoutGroups(ctx),
-    createLinkMark({ id: 'now', route }),
+    createMomentLine({ id: 'now' }, scale, now, [0, baselineY]),
   ];
   if (retry !== null && retry > now) {
     const details = [`${isScheduled(shortfall.cause) ? labels.nextRun : labels.nextTry} →`, '→'];
     marks.push(
-      createBoxMark(
+      createSpanMark(
         { id: 'retry', variant: 'empty', details, label: labels.explanations.retry },
-        area(timeToX(now), baselineY - 24, timeToX(retry) - timeToX(now), 24),
+        placeSpan(scale, { y: baselineY - 24, height: 24 }, now, retry),
       ),
     );
   }
@@ -118,7 +122,7 @@ function layoutChart({
   labels,
   left,
   baselineY,
-  timeToX,
+  scale,
   tone,
 }: LayoutContext): Mark[] {
   const peak = Math.max(
@@ -142,8 +146,8 @@ function layoutChart({
       .map((level, i) => {
         const [count, before] = [getCount(level), podCounts[i - 1]];
         if (!isDrawn(count)) return '';
-        const start = before && isDrawn(getCount(before)) ? 'V' : `M${timeToX(level.at)} `;
-        return `${start}${countToY(count)}H${timeToX(podCounts[i + 1]?.at ?? now)}`;
+        const start = before && isDrawn(getCount(before)) ? 'V' : `M${scale.toX(level.at)} `;
+        return `${start}${countToY(count)}H${scale.toX(podCounts[i + 1]?.at ?? now)}`;
       })
       .join('');
   const last = podCounts.at(-1);
@@ -212,7 +216,7 @@ function layoutChart({
       ? widest.at + widest.gap / 2
       : Math.max(6, countToY(high) - 8);
   };
-  const right = Math.max(left + 110, timeToX(now) - 6);
+  const right = Math.max(left + 110, scale.toX(now) - 6);
   const readyY = last.ready > 0 ? findLabelY(0, last.ready) : baselineY + 8;
   if (last.ready > 0) marks.push(layoutLevelLabel('ready', right, readyY, ''));
   if (last.unready > 0)
@@ -314,25 +318,21 @@ function formatRevision(revision: TemplateRevision | null, labels: WorkloadHisto
 }
 
 function layoutPodRow(
-  { history, width, left, now, timeToX, labels, podItems, tone }: LayoutContext,
+  { history, width, left, now, scale, labels, podItems, tone }: LayoutContext,
   { id, name, summary, note, spans, revision, failureAt, hasFailed }: PodRow,
   y: number,
 ): Mark[] {
+  const lane = { y: y + 4, height: ROW_HEIGHT - 8 };
   const bars = spans.flatMap(({ at, state, isNew }, i) =>
     state === 'over'
       ? []
-      : createBoxMark(
+      : createSpanMark(
           {
             id: `${id} ${i}`,
             variant: state === 'ready' ? 'tinted' : 'empty',
             tone: state === 'ending' ? 'muted' : isNew ? NEW_VERSION_TONE : tone,
           },
-          area(
-            timeToX(at),
-            y + 4,
-            Math.max(1, timeToX(spans[i + 1]?.at ?? now) - timeToX(at)),
-            ROW_HEIGHT - 8,
-          ),
+          placeSpan(scale, lane, at, spans[i + 1]?.at ?? now, 1),
         ),
   );
   const state = spans.at(-1)?.state;
@@ -355,7 +355,7 @@ function layoutPodRow(
   if (status === labels.unready) textVariants.unshift(`${summary}, ${textVariants[0]}`);
   const label = [textVariants[0] ?? summary];
   const { x = left - 6, width: length = 0 } = bars.at(-1) ?? {};
-  const start = failureAt === null ? (bars[0]?.x ?? left) : timeToX(failureAt);
+  const start = failureAt === null ? (bars[0]?.x ?? left) : scale.toX(failureAt);
   const longest = bars.toSorted((a, b) => b.width - a.width)[0] ?? { x, width: 0 };
   // Candidate text positions in order of preference: after the bar, inside it, before it.
   const textPositions = [
@@ -382,7 +382,7 @@ function layoutPodRow(
     );
   if (failureAt !== null && spans[0]) {
     const time = `${Math.round((spans[0].at - failureAt) / 1e6)}\u00a0s`;
-    const gap = timeToX(spans[0].at) - start;
+    const gap = scale.toX(spans[0].at) - start;
     const route = [start, start + gap].map((at) => ({ x: at, y: y + ROW_HEIGHT - 4 }));
     const place = { x: gap / 2, y: -8, className: 'middle quiet' };
     bars.push({

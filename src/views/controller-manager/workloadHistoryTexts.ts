@@ -2,6 +2,7 @@ import type { ShortfallView } from '../../diagnosis/shortfalls/shortfallView';
 import type { WorkloadHistory } from '../../explain/object-history/workloadHistory';
 import { formatTemplate } from '../../i18n/template';
 import { formatCount } from '../../sim/base/text/plural';
+import { TIME_UNITS } from '../../viz/kit/lanes';
 import { formatRunTime } from '../../worker/lessons/narration';
 import { texts as workloadTexts } from './workloadTexts';
 
@@ -11,6 +12,7 @@ import { texts as workloadTexts } from './workloadTexts';
  */
 export const texts = {
   en: {
+    timeUnits: TIME_UNITS.en,
     why: ({ question, summary }: ShortfallView) =>
       ({
         count: `Why ${summary}?`,
@@ -166,6 +168,7 @@ export const texts = {
     },
   },
   ko: {
+    timeUnits: TIME_UNITS.ko,
     why: ({ question, summary }: ShortfallView) =>
       ({
         count: `왜 ${summary}일까요?`,

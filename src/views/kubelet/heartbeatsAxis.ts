@@ -8,15 +8,9 @@ import type {
   StateInterval,
 } from '../../sim/cluster/inspection/controller-manager/heartbeatsView';
 
-/** Axis length and tick step in seconds. There are few, so that the scale rarely changes. */
-const TIME_SCALES = [
-  [45, 10],
-  [120, 30],
-  [240, 60],
-  [600, 60],
-  [1_500, 300],
-] as const;
-const WIDEST_SCALE = [4_800, 600] as const;
+/** The axis's lengths in seconds. There are few, so that the scale rarely changes. */
+const SPANS = [45, 120, 240, 600, 1_500];
+const LONGEST_SPAN = 4_800;
 
 /** Times are in seconds. The axis starts at `view.since`, and runs from `left` to the canvas's edge. */
 export function getTimeAxis(
@@ -24,7 +18,7 @@ export function getTimeAxis(
   now: number,
   show: ReadonlySet<string>,
   width: number,
-): { readonly span: number; readonly step: number; readonly left: number } {
+): { readonly span: number; readonly left: number } {
   const nodes = zones.flatMap((zone) => zone.nodes);
   const pods = nodes.flatMap((node) => node.pods);
   const deadlines = [...nodes, ...pods]
@@ -32,8 +26,7 @@ export function getTimeAxis(
     .filter(({ state }) => show.has(state))
     .map(({ from, allowed = 0 }) => from + allowed);
   const neededSeconds = Math.max(now, ...deadlines, show.has('clock') ? 60 : 0) - since;
-  const [span, step] =
-    TIME_SCALES.find(([seconds]) => neededSeconds <= seconds * 0.95) ?? WIDEST_SCALE;
+  const span = SPANS.find((seconds) => neededSeconds <= seconds * 0.95) ?? LONGEST_SPAN;
   const left = Math.min(140, Math.max(86, 0.16 * width));
-  return { span, step, left };
+  return { span, left };
 }

@@ -7,9 +7,15 @@ import type {
   StateInterval,
 } from '../../sim/cluster/inspection/controller-manager/heartbeatsView';
 import type { Area } from '../../viz/geometry';
-import { type BoxItem, createBoxMark } from '../../viz/kit/box';
 import { getWorkloadTone, type PodName } from '../../viz/kit/describePods';
 import { createLabelMark } from '../../viz/kit/label';
+import {
+  createSpanMark,
+  LATE_SPAN,
+  placeSpan,
+  type SpanItem,
+  type TimeScale,
+} from '../../viz/kit/lanes';
 import { createArrowMark } from '../../viz/kit/link';
 import { createPodMark, measurePod, type PodItem, type PodState } from '../../viz/kit/pod';
 import { createTagMark, measureTag } from '../../viz/kit/tag';
@@ -24,9 +30,7 @@ export interface StripContext {
   /** Current time in seconds of the run. Later data in the view is not drawn. */
   readonly now: number;
   readonly width: number;
-  /** Row titles go left of this x. */
-  readonly left: number;
-  readonly timeToX: (time: number) => number;
+  readonly scale: TimeScale;
   readonly podNames: ReadonlyMap<string, PodName>;
 }
 
@@ -43,14 +47,10 @@ export interface StripRow {
   readonly draw: (lane: Area) => Mark[];
 }
 
-/**
- * Animation spans. New marks appear after the old ones have moved; a shrinking bar switches to its
- * shorter label before that.
- */
-export const LATE_SPAN = [0.8, 1] as const;
+/** The `timeSpan` of a shrinking bar, which switches to its shorter label before new marks appear. */
 const HALFWAY_SPAN = [0.5, 1] as const;
 
-interface BarStyle extends Pick<BoxItem, 'variant' | 'isCode'> {
+interface BarStyle extends Pick<SpanItem, 'variant' | 'isCode'> {
   readonly tone: Tone;
   readonly label: string;
   /** Variants of the bar's text, longest first. */
@@ -63,7 +63,7 @@ function findFitting(texts: readonly string[], width: number, style = ''): strin
 
 /** Lays out the elapsed part of an interval. A wait fills an outline that shows its full length. */
 export function layoutInterval(
-  { now, view, width, timeToX }: StripContext,
+  { now, view, width, scale }: StripContext,
   lane: Area,
   owner: string,
   { state, from, to, allowed }: StateInterval,
@@ -74,17 +74,16 @@ export function layoutInterval(
   // An interval shorter than a second only reflects the order of two writes.
   if (from > now || end < view.since || (to ?? Infinity) - from < 1) return [];
   const id = `${owner} ${state} ${from}`;
-  const at = { ...lane, x: timeToX(from), width: Math.max(2, timeToX(end) - timeToX(from)) };
-  const dueWidth = allowed !== undefined && isOpen ? timeToX(due) - at.x : 0;
+  const at = placeSpan(scale, lane, from, end, 2);
+  const dueWidth = allowed !== undefined && isOpen ? scale.toX(due) - at.x : 0;
   const font = style.isCode ? 'mono' : '';
-  const text = at.width > dueWidth / 2 ? findFitting(names, at.width - 12, font) : '';
-  const bar = createBoxMark({ ...style, id, text }, at);
+  const bar = createSpanMark({ ...style, id, wordings: at.width > dueWidth / 2 ? names : [] }, at);
   const marks: Mark[] = [{ ...bar, timeSpan: isOpen ? LATE_SPAN : HALFWAY_SPAN }];
   if (dueWidth > 0)
     marks.unshift(
-      createBoxMark({ ...style, id: `${id} due`, variant: 'plain' }, { ...at, width: dueWidth }),
+      createSpanMark({ ...style, id: `${id} due`, variant: 'plain' }, { ...at, width: dueWidth }),
     );
-  if (text !== '' || !isOpen) return marks;
+  if (bar.texts?.length || !isOpen) return marks;
   // The bar is too short for its text and nothing follows it yet, so the text goes after it.
   const x = at.x + at.width + 6;
   const after = findFitting(names, (dueWidth > 0 ? at.x + dueWidth : width) - x, font);
@@ -132,7 +131,7 @@ function getCurrentState({ intervals }: PodStrip, now: number): PodState {
 }
 
 /** Names the controller that deleted a pod, under the moment at which its toleration expired. */
-function buildEvictorRows({ labels, show, now, timeToX }: StripContext, pod: PodStrip): StripRow[] {
+function buildEvictorRows({ labels, show, now, scale }: StripContext, pod: PodStrip): StripRow[] {
   const expired = pod.intervals.find(
     ({ from, to, allowed = Infinity }) => to !== null && to - from >= allowed - 1,
   );
@@ -142,7 +141,7 @@ function buildEvictorRows({ labels, show, now, timeToX }: StripContext, pod: Pod
   const tag = { id: `${pod.uid} evictor`, text, label, tone: 'controller-manager' } as const;
   function draw({ y }: Area): Mark[] {
     if (evictedAt === null || evictedAt > now) return [];
-    const x = timeToX(evictedAt);
+    const x = scale.toX(evictedAt);
     const route = [y + 8, y - 2].map((routeY) => ({ x, y: routeY }));
     const left = Math.max(0, x + 12 - measureTag(tag).width);
     return [
@@ -162,7 +161,7 @@ function layoutReplacementLabel(ctx: StripContext, lane: Area, pod: PodStrip): M
   const createdAt = pod.intervals[0]?.from ?? Infinity;
   if (!replacement || createdAt > ctx.now) return [];
   const [words, label] = ctx.labels.replacement(replacement.node);
-  const [x, style] = [ctx.timeToX(createdAt) - 6, 'right strong'];
+  const [x, style] = [ctx.scale.toX(createdAt) - 6, 'right strong'];
   const text = findFitting([words], x - lane.x, style);
   const item = { id: `${pod.uid} words`, text, label, style };
   return text ? [createLabelMark(item, { x, y: lane.y + lane.height / 2 })] : [];
@@ -173,7 +172,7 @@ export function buildPodRows(
   { replacement, ...pod }: NodeStrip['pods'][number],
   isSilent: boolean,
 ): StripRow[] {
-  const { labels, show, now, left, timeToX } = ctx;
+  const { labels, show, now, scale } = ctx;
   const isStateful = pod.owner === 'StatefulSet';
   function layoutPodLifetime(lane: Area, id: string, strip: PodStrip, hint: string): Mark[] {
     const name = getPodName(strip);
@@ -189,8 +188,8 @@ export function buildPodRows(
       state: getCurrentState(strip, now),
     };
     const y = lane.y + lane.height / 2;
-    const indent = left < 96 ? 3 : 10;
-    const width = Math.min(measurePod(item).width, left - indent - 4);
+    const indent = scale.left < 96 ? 3 : 10;
+    const width = Math.min(measurePod(item).width, scale.left - indent - 4);
     const marks = [
       createPodMark(item, { x: indent, y: y - 12 }, { width }),
       ...strip.intervals.flatMap(({ allowed, ...interval }) => {
@@ -207,7 +206,7 @@ export function buildPodRows(
     const end = strip.intervals.at(-1)?.to ?? Infinity;
     if (end > now) return marks;
     const [text, label] = strip.runs ? labels.stillRunning : labels.ended;
-    const [x, style] = [timeToX(end) + 6, strip.runs ? 'strong no' : 'quiet'];
+    const [x, style] = [scale.toX(end) + 6, strip.runs ? 'strong no' : 'quiet'];
     const shown = findFitting([text], ctx.width - x, style);
     return [...marks, createLabelMark({ id: `${id} end`, text: shown, label, style }, { x, y })];
   }
@@ -245,7 +244,7 @@ export function buildPodRows(
       : isCreated && replacement
         ? labels.replacement(replacement.node)
         : missingLabel;
-    const x = timeToX(Math.min(createdAt, now)) - 6;
+    const x = scale.toX(Math.min(createdAt, now)) - 6;
     const style = `right strong ${isCreated || isHiddenForQuestion ? '' : 'no'}`;
     const space = x - (isCreated ? lane.x : 0);
     const shown = findFitting([text, replacement?.node ?? '✕'], space, style);

@@ -3,29 +3,33 @@
  * six times as wide.
  */
 
-import { scaleLinear } from 'd3-scale';
 import type {
   HeartbeatsView,
   NodeStrip,
   ZoneStrip,
 } from '../../sim/cluster/inspection/controller-manager/heartbeatsView';
-import { getMultiples } from '../../viz/axis';
 import { type Area, area } from '../../viz/geometry';
-import { createAxisMark } from '../../viz/kit/axis';
 import { shortenPodNames } from '../../viz/kit/describePods';
-import { createKitMark } from '../../viz/kit/kitMark';
+import { BASE_FONT_SIZE } from '../../viz/kit/kitMark';
 import { createLabelMark } from '../../viz/kit/label';
+import {
+  createLaneLabel,
+  createPointsMark,
+  createTimeAxis,
+  createTimeScale,
+  DURATION_HEIGHT,
+  LATE_SPAN,
+  layoutDuration,
+  TIME_AXIS_HEIGHT,
+} from '../../viz/kit/lanes';
 import { createNodeMark } from '../../viz/kit/node';
 import { createNoteMark } from '../../viz/kit/note';
-import { pathData } from '../../viz/kit/paths';
 import { assignLayer, type Mark } from '../../viz/marks';
-import { measureText } from '../../viz/text';
 import { getTimeAxis } from './heartbeatsAxis';
 import {
   buildPodRows,
   getBarStyle,
   getPodName,
-  LATE_SPAN,
   layoutInterval,
   type StripContext,
   type StripRow,
@@ -40,7 +44,7 @@ interface StripCanvas {
   readonly canScroll: boolean;
 }
 
-const AXIS_HEIGHT = 24;
+const AXIS_HEIGHT = TIME_AXIS_HEIGHT * BASE_FONT_SIZE;
 
 export function layoutHeartbeats(
   view: HeartbeatsView,
@@ -53,12 +57,12 @@ export function layoutHeartbeats(
   const now = at / 1e6;
   const nodes = zones.flatMap((zone) => zone.nodes);
   const pods = nodes.flatMap((node) => node.pods);
-  const { span, step, left } = getTimeAxis(view, now, show, width);
-  const timeToX = scaleLinear([since, since + span], [left, width - 1]).clamp(true);
+  const { span, left } = getTimeAxis(view, now, show, width);
+  const scale = createTimeScale({ from: since, to: since + span, second: 1 }, left, width - 1);
   const podNames = shortenPodNames(
     pods.flatMap((pod) => [pod, pod.replacement ?? pod].map(getPodName)),
   );
-  const ctx = { view, show, labels, now, width, left, timeToX, podNames };
+  const ctx = { view, show, labels, now, width, scale, podNames };
   const rows = buildRows(ctx).filter(({ layer }) => show.has(layer));
   const freeHeight = rows.reduce((rest, row) => rest - (row.height ?? 0), height - AXIS_HEIGHT - 1);
   const evenPitch = freeHeight / (rows.filter((row) => !row.height).length || 1);
@@ -76,15 +80,8 @@ export function layoutHeartbeats(
       : area(left, y + (pitch - laneHeight) / 2, width - left, laneHeight);
     return assignLayer(row.layer, row.draw(lane));
   });
-  const ticks = getMultiples(step, 0, span - 1).map((time) => ({
-    at: since + time,
-    text: since + time ? labels.time(since + time) : '0',
-  }));
   const axis = [
-    createAxisMark(
-      { id: 'axis', label: labels.axis, ticks, scale: timeToX },
-      { x: left, y: 1, width: width - 1 - left },
-    ),
+    createTimeAxis({ id: 'axis', label: labels.axis, units: labels.timeUnits }, scale, 1),
     createLabelMark(
       {
         id: 'watcher',
@@ -169,7 +166,7 @@ function buildZoneRows(
 }
 
 function buildNodeRows(ctx: StripContext, node: NodeStrip, isTimed: boolean): StripRow[] {
-  const { labels, show, now, left, timeToX } = ctx;
+  const { labels, show, now, scale } = ctx;
   const { name } = node;
   const id = `node/${name}`;
   const intervals = show.has('grace') ? node.intervals : [];
@@ -182,34 +179,27 @@ function buildNodeRows(ctx: StripContext, node: NodeStrip, isTimed: boolean): St
       label: `${name}: ${labels.node}`,
       isNotReady: state !== undefined && state !== 'grace',
     };
-    const title = createNodeMark(item, area(1, y, left - 8, height));
-    const beats = node.beats
-      .filter((time) => time <= now)
-      .map((time) => pathData`M${timeToX(time) - left} ${0.15 * height}v${0.7 * height}`);
-    const trace = { ...lane, width: timeToX(now) - left };
+    const title = createNodeMark(item, area(1, y, scale.left - 8, height));
+    const beats = {
+      id: `${id} beats`,
+      label: labels.heartbeatsHint,
+      tone: 'kubelet',
+      times: node.beats.filter((time) => time <= now),
+      until: now,
+    } as const;
     return [
       { ...title, texts: (title.texts ?? []).map((text) => ({ ...text, y: height / 2 })) },
-      createKitMark(
-        'label',
-        { id: `${id} beats`, label: labels.heartbeatsHint },
-        'kubelet',
-        trace,
-        {
-          parts: [
-            { path: pathData`M0 ${height / 2}H${trace.width}`, stroke: 'rule', strokeWidth: 1 },
-            { path: beats.join(''), stroke: 'tone', strokeWidth: lane.width < 400 ? 1 : 1.5 },
-          ],
-        },
-      ),
+      createPointsMark(beats, scale, lane),
       ...intervals.flatMap((interval) =>
         layoutInterval(ctx, lane, id, interval, getBarStyle(ctx, interval)),
       ),
     ];
   }
   const drawTaintLane = (lane: Area) => [
-    createLabelMark(
-      { id: `taints ${id}`, text: 'taint', label: labels.taint, icon: 'stripes', style: 'quiet' },
-      { x: 14, y: lane.y + lane.height / 2 },
+    createLaneLabel(
+      { id: `taints ${id}`, text: 'taint', label: labels.taint, icon: 'stripes' },
+      scale,
+      lane,
     ),
     ...node.taints.flatMap((interval) => {
       const taints = interval.state
@@ -242,10 +232,7 @@ function buildNodeRows(ctx: StripContext, node: NodeStrip, isTimed: boolean): St
 }
 
 /** Measures the time from a node's last heartbeat until now, or until the first replacement pod. */
-function createStopwatchRow(
-  { labels, show, now, width, timeToX }: StripContext,
-  node: NodeStrip,
-): StripRow {
+function createStopwatchRow({ labels, show, now, scale }: StripContext, node: NodeStrip): StripRow {
   const from = node.silentSince ?? now;
   const replacementTimes = (show.has('heirs') ? node.pods : []).flatMap(
     ({ replacement }) => replacement?.intervals[0]?.from ?? [],
@@ -254,18 +241,10 @@ function createStopwatchRow(
   const text = (to < now ? labels.replacedAfter : labels.silentFor)(
     labels.time(Math.floor(to - from)),
   );
-  function draw({ y }: Area): Mark[] {
-    if (to < from) return [];
-    const [start, length] = [timeToX(from), timeToX(to) - timeToX(from)];
-    const textWidth = measureText(text, 12, 'strong');
-    const x = Math.min(width - textWidth, start + Math.max(0, length - textWidth) / 2);
-    const item = { id: 'clock', text, style: 'strong', label: labels.silenceTimerHint(node.name) };
-    return [
-      createKitMark('link', { id: 'clock rule' }, 'ink', area(start, y + 17, length, 4), {
-        parts: [{ path: pathData`M0 4V0H${length}V4`, stroke: 'tone', strokeWidth: 1 }],
-      }),
-      createLabelMark(item, { x, y: y + 8 }),
-    ];
-  }
-  return { layer: 'clock', height: 22, draw };
+  const item = { id: 'clock', text, label: labels.silenceTimerHint(node.name) };
+  return {
+    layer: 'clock',
+    height: DURATION_HEIGHT * BASE_FONT_SIZE,
+    draw: ({ y }) => (to < from ? [] : layoutDuration(item, scale, [from, to], y)),
+  };
 }

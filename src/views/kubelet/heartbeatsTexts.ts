@@ -1,6 +1,7 @@
 /** Texts of the heartbeats figure. */
 
 import { withParticle } from '../../i18n/korean';
+import { TIME_UNITS } from '../../viz/kit/lanes';
 
 /** Pairs a label with the explanation shown when it is clicked. */
 function labelWithHint(text: string, explanation: string) {
@@ -23,6 +24,7 @@ const en = {
   hint: 'Each stroke is a heartbeat. Click anything to see why.',
   seconds: (seconds: number) => `${seconds} s`,
   time: createTimeFormatter(' min', ' s'),
+  timeUnits: TIME_UNITS.en,
   axis: 'The time since the run began. The scale is linear.',
   controller: 'node controller',
   controllerHint: 'The figure shows what the node controller received. It cannot see the machines.',
@@ -156,6 +158,7 @@ const ko: HeartbeatsTexts = {
   hint: '세로줄 하나가 하트비트 하나예요. 무엇이든 누르면 이유가 나와요.',
   seconds: (seconds) => `${seconds}초`,
   time: createTimeFormatter('분', '초'),
+  timeUnits: TIME_UNITS.ko,
   axis: '실행을 시작한 뒤 흐른 시간이에요. 줄여 그린 구간은 없어요.',
   controller: '노드 컨트롤러',
   controllerHint:

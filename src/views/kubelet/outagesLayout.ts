@@ -4,24 +4,29 @@
  * and one for the grace period and toleration.
  */
 
-import { SECOND } from '../../sim/base/kernel/time';
 import type { HeartbeatsView } from '../../sim/cluster/inspection/controller-manager/heartbeatsView';
 import { getColumn, getRow } from '../../viz/arrange';
-import { getTimeTicks } from '../../viz/axis';
 import { getFluidSize } from '../../viz/fluidCanvas';
 import { type Area, area, getCenter } from '../../viz/geometry';
-import { createAxisMark } from '../../viz/kit/axis';
-import { type BoxItem, createBoxMark } from '../../viz/kit/box';
 import { layoutControlRow, measureControlRow } from '../../viz/kit/controlRow';
 import { getWorkloadTone, shortenPodNames } from '../../viz/kit/describePods';
 import { createLabelMark } from '../../viz/kit/label';
-import { createLinkMark } from '../../viz/kit/link';
+import {
+  createMomentLine,
+  createPointsMark,
+  createSpanMark,
+  createTimeAxis,
+  createTimeScale,
+  placeSpan,
+  type SpanItem,
+  TIME_UNITS,
+  type TimeScale,
+} from '../../viz/kit/lanes';
 import { createNodeMark } from '../../viz/kit/node';
 import { createPodMark } from '../../viz/kit/pod';
 import type { Mark } from '../../viz/marks';
 import type { SheetInput } from '../../viz/SheetFigure';
 import { splitStack } from '../../viz/stack';
-import { measureText } from '../../viz/text';
 import { texts } from './heartbeatsTexts';
 import { listNodeHistories, type NodeHistory, type Span } from './outages';
 import { outagesTexts } from './outagesTexts';
@@ -29,7 +34,6 @@ import { outagesTexts } from './outagesTexts';
 const AXIS_HEIGHT = 22;
 /** The length of the time axis, as a multiple of the latest deadline. */
 const AXIS_LENGTH_FACTOR = 1.25;
-const BAR_PADDING = 12;
 const MAX_NODES = 3;
 const MAX_PODS = 3;
 const VERDICT_STYLES = {
@@ -41,8 +45,7 @@ const VERDICT_STYLES = {
 interface Context extends SheetInput {
   readonly node: NodeHistory;
   readonly labels: (typeof outagesTexts)['en'];
-  /** The part of a lane between two times. */
-  readonly getSpan: (lane: Area, from: number, to: number) => Area;
+  readonly scale: TimeScale;
 }
 
 export function layoutOutages(input: SheetInput, view: HeartbeatsView): Mark[] {
@@ -52,26 +55,24 @@ export function layoutOutages(input: SheetInput, view: HeartbeatsView): Mark[] {
   const labels = outagesTexts[input.lang];
   const left = isNarrow ? 74 : 182;
   const end = AXIS_LENGTH_FACTOR * Math.max(1, ...nodes.map((node) => getDeadline(node) ?? 0));
-  const toX = (time: number) => left + (Math.min(time, end) / end) * (width - left - 2);
-  const getSpan = (lane: Area, from: number, to: number) =>
-    area(toX(from), lane.y, Math.max(0, toX(to) - toX(from)), lane.height);
+  const scale = createTimeScale({ from: 0, to: end, second: 1 }, left, width - 2);
   const [body, axis, footer] = splitStack(
     area(0, 0, width, height),
     [{}, AXIS_HEIGHT, measureControlRow(controls).height],
     { gap: 2 },
   );
-  const ticks = getTimeTicks(0, end * SECOND, (end * SECOND * 40) / (width - left));
   return [
     ...nodes.flatMap((node, i) => {
-      const ctx = { ...input, node, labels, getSpan };
+      const ctx = { ...input, node, labels, scale };
       const row = getRow(body, i, nodes.length, isNarrow ? 3 : 6);
       return [...layoutNode(ctx, { ...row, width: left - 7 }), ...layoutHistory(ctx, row)];
     }),
-    createAxisMark(
-      { id: 'axis', label: labels.axis, ticks, scale: (at) => toX(at / SECOND) },
-      getSpan(axis, 0, end),
+    createTimeAxis(
+      { id: 'axis', label: labels.axis, units: TIME_UNITS[input.lang] },
+      scale,
+      axis.y,
     ),
-    ...layoutControlRow(controls, getSpan(footer, 0, end), [
+    ...layoutControlRow(controls, placeSpan(scale, footer, 0, end), [
       area(0, 0, 0, 0),
       area(width, 0, 0, 0),
     ]),
@@ -107,7 +108,7 @@ function layoutNode({ node, labels, isNarrow, lang }: Context, bounds: Area): Ma
 }
 
 function layoutHistory(ctx: Context, row: Area): Mark[] {
-  const { node, getSpan, isNarrow } = ctx;
+  const { node, scale, isNarrow } = ctx;
   const height = Math.min(66, row.height);
   const [title, beats, waits] = splitStack(
     { ...row, y: getCenter(row).y - height / 2, height },
@@ -120,20 +121,22 @@ function layoutHistory(ctx: Context, row: Area): Mark[] {
     : (['open', describePodOutcome(ctx)] as const);
   const label = node.offFor === 0 ? ctx.labels.healthyHint : ctx.labels.podHint;
   const limit = hasGoals ? node.replaceWithin : null;
-  const { x } = getSpan(row, limit ?? 0, 0);
-  const route = [beats.y - 2, waits.y + waits.height + 3].map((y) => ({ x, y }));
+  const x = scale.toX(limit ?? 0);
+  const extent = [beats.y - 2, waits.y + waits.height + 3] as const;
   const caption = { id: `${node.name} limit name`, text: ctx.labels.limit, label, style: 'middle' };
   return [
     createLabelMark(
       { id: `${node.name} verdict`, text, label, ...VERDICT_STYLES[verdict] },
-      { x: getSpan(row, 0, 0).x, y: getCenter(title).y },
+      { x: scale.left, y: getCenter(title).y },
       isNarrow ? 12 : 14,
     ),
     ...layoutHeartbeats(ctx, beats),
     ...layoutFalseAlarms(ctx, waits),
     ...(node.offFor > 0 ? layoutWaits(ctx, waits) : []),
     ...(node.offFor > 0 && hasGoals ? layoutResult(ctx, waits) : []),
-    ...(limit === null ? [] : [createLinkMark({ id: `${node.name} limit`, route, tone: 'ink' })]),
+    ...(limit === null
+      ? []
+      : [createMomentLine({ id: `${node.name} limit`, tone: 'ink' }, scale, limit, extent)]),
     ...(limit === null || isNarrow ? [] : [createLabelMark(caption, { x, y: getCenter(title).y })]),
   ];
 }
@@ -172,50 +175,47 @@ function describeVerdict({ node, labels }: Context): [keyof typeof VERDICT_STYLE
   return ['met', isNoticedLate ? labels.stayedButNoticedLate(delay) : labels.stayed];
 }
 
-/** Draws a bar with the first wording that fits, or nothing if the span is empty. */
-function layoutBar(item: BoxItem, span: Area, ...wordings: string[]): Mark[] {
-  const text =
-    wordings.find((wording) => measureText(wording, 12) <= span.width - BAR_PADDING) ?? '';
-  return span.width > 0 ? [createBoxMark({ ...item, text }, span)] : [];
+/** Draws nothing for an empty span. */
+function layoutBar(item: SpanItem, span: Area, ...wordings: string[]): Mark[] {
+  return span.width > 0 ? [createSpanMark({ ...item, wordings }, span)] : [];
 }
 
-function layoutHeartbeats({ node, labels, getSpan }: Context, lane: Area): Mark[] {
-  const { name, offFor, beats } = node;
+function layoutHeartbeats({ node, labels, scale }: Context, lane: Area): Mark[] {
+  const { name, offFor, beats, now } = node;
   return [
+    createPointsMark(
+      { id: `${name} beats`, tone: 'kubelet', times: beats, until: now },
+      scale,
+      lane,
+    ),
     ...layoutBar(
       { id: `${name} off`, variant: 'tinted', label: labels.outageHint },
-      getSpan(lane, 0, offFor),
+      placeSpan(scale, lane, 0, offFor),
       offFor === Infinity ? labels.dies : labels.reboots(offFor),
-    ),
-    ...beats.map((at, i) =>
-      createBoxMark(
-        { id: `${name} beat ${i}`, variant: 'solid', tone: 'kubelet' },
-        { ...getSpan(lane, at, at), width: 1 },
-      ),
     ),
   ];
 }
 
 /** Draws in red the periods in which a running node was marked NotReady. */
-function layoutFalseAlarms({ node, labels, getSpan }: Context, lane: Area): Mark[] {
+function layoutFalseAlarms({ node, labels, scale }: Context, lane: Area): Mark[] {
   const { name, offFor, now, falseAlarms } = node;
   if (offFor > 0 && falseAlarms.length === 0) return [];
   return [
     ...layoutBar(
       { id: `${name} on`, variant: 'plain', tone: 'kubelet', label: labels.healthyHint },
-      getSpan(lane, offFor, now),
+      placeSpan(scale, lane, offFor, now),
       falseAlarms.length === 0 ? 'Ready' : '',
     ),
     ...falseAlarms.flatMap(({ from, to }, i) =>
       layoutBar(
         { id: `${name} alarm ${i}`, variant: 'solid', tone: 'fail' },
-        getSpan(lane, from, to),
+        placeSpan(scale, lane, from, to),
       ),
     ),
   ];
 }
 
-function layoutWaits({ node, labels, getSpan, lang, show }: Context, lane: Area): Mark[] {
+function layoutWaits({ node, labels, scale, lang, show }: Context, lane: Area): Mark[] {
   const { name, grace, now } = node;
   const replaceWithin = show.has('standalone') ? null : node.replaceWithin;
   const layoutWait = (kind: 'grace' | 'toleration', wait: Span | null) => {
@@ -224,20 +224,22 @@ function layoutWaits({ node, labels, getSpan, lang, show }: Context, lane: Area)
     const waited = Math.round(wait.to - wait.from);
     const isInterrupted = wait.to < now && kind === 'toleration' && waited < wait.allowed;
     const durationText = isInterrupted ? texts[lang].interruptedWait(waited, time) : time;
-    const item: BoxItem = {
+    const item: SpanItem = {
       id: `${name} ${kind}`,
       label: texts[lang][kind](time)[1],
       variant: kind === 'grace' ? 'solid' : 'tinted',
       tone: 'controller-manager',
     };
-    const span = getSpan(lane, wait.from, Math.min(wait.to, replaceWithin ?? Infinity));
+    const span = placeSpan(scale, lane, wait.from, Math.min(wait.to, replaceWithin ?? Infinity));
     const wordings = [`${labels[kind]} ${durationText}`, durationText];
-    if (!isInterrupted || measureText(durationText, 12) <= span.width - BAR_PADDING)
+    if (!isInterrupted)
       return layoutBar(item, span, ...wordings, texts[lang].seconds(waited), `${waited}`);
+    const bars = layoutBar(item, span, ...wordings);
+    if (bars[0]?.texts?.length) return bars;
     // The time waited alone would read as the setting, so the whole text goes after the bar.
     const after = { x: span.x + span.width + 6, y: getCenter(span).y };
     return [
-      ...layoutBar(item, span),
+      ...bars,
       createLabelMark(
         { id: `${item.id} time`, label: item.label ?? '', text: durationText },
         after,
@@ -252,7 +254,7 @@ function layoutWaits({ node, labels, getSpan, lang, show }: Context, lane: Area)
           tone: 'fail',
           label: labels.evictionCanceledHint,
         },
-        getSpan(lane, grace?.to ?? 0, Math.min(now, getDeadline(node) ?? now)),
+        placeSpan(scale, lane, grace?.to ?? 0, Math.min(now, getDeadline(node) ?? now)),
         ...labels.evictionCanceled,
       )
     : layoutWait('toleration', node.toleration);
@@ -260,11 +262,15 @@ function layoutWaits({ node, labels, getSpan, lang, show }: Context, lane: Area)
 }
 
 /** Draws a red bar for the time by which the pod was evicted too early, or replaced too late. */
-function layoutResult({ node, labels, getSpan }: Context, lane: Area): Mark[] {
+function layoutResult({ node, labels, scale }: Context, lane: Area): Mark[] {
   const { name, replaceWithin, replacedAt, evictedAt, offFor, now } = node;
   const label = labels.podHint;
   const miss = { id: `${name} miss`, variant: 'solid', tone: 'fail', label } as const;
   return replaceWithin === null
-    ? layoutBar(miss, getSpan(lane, evictedAt ?? now, Math.min(now, offFor)), labels.tooEarly)
-    : layoutBar(miss, getSpan(lane, replaceWithin, replacedAt ?? now), labels.late);
+    ? layoutBar(
+        miss,
+        placeSpan(scale, lane, evictedAt ?? now, Math.min(now, offFor)),
+        labels.tooEarly,
+      )
+    : layoutBar(miss, placeSpan(scale, lane, replaceWithin, replacedAt ?? now), labels.late);
 }

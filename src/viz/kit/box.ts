@@ -28,9 +28,9 @@ export function createBoxMark(box: BoxItem, bounds: Area, fontSize = BASE_FONT_S
   const unit = fontSize / BASE_FONT_SIZE;
   const [padding, y] = [6 * unit, height / 2];
   const left = padding + (icon ? 15 * unit : 0);
-  const color = variant === 'solid' ? 'inverse' : tone === 'fail' ? 'no' : '';
+  const color = getTextColor(box);
   const font = box.isCode ? 'mono' : '';
-  const style = `${font} ${color || (variant === 'empty' ? 'quiet' : '')}`;
+  const style = getBoxTextStyle(box);
   const space = width - left - padding;
   const text = space < fontSize ? '' : truncateText(box.text ?? '', fontSize, space, font);
   const rest = space - (text === '' ? 0 : measureText(text, fontSize, font) + padding);
@@ -55,4 +55,13 @@ export function createBoxMark(box: BoxItem, bounds: Area, fontSize = BASE_FONT_S
         : [],
     ...(texts.length > 0 && { texts }),
   });
+}
+
+export function getBoxTextStyle(box: BoxItem): string {
+  const color = getTextColor(box) || (box.variant === 'empty' ? 'quiet' : '');
+  return `${box.isCode ? 'mono' : ''} ${color}`;
+}
+
+function getTextColor({ variant, tone }: BoxItem): string {
+  return variant === 'solid' ? 'inverse' : tone === 'fail' ? 'no' : '';
 }

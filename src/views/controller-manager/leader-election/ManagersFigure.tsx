@@ -15,9 +15,9 @@ import { createStoredObjectMark } from '../../../viz/kit/storedObject';
 import { assignLayer, type Mark } from '../../../viz/marks';
 import { SheetFigure, type SheetInput, SheetPanel, type SheetSpec } from '../../../viz/SheetFigure';
 import { measureText } from '../../../viz/text';
-import { formatFactDuration } from '../../../worker/lessons/narration';
 import { describePodSummaries } from '../workloadViews';
 import { listBestKnownControllers } from './bestKnownControllers';
+import { layoutLeaderTerms, measureLeaderTerms } from './layoutLeaderTerms';
 import { layoutSharedWork } from './layoutSharedWork';
 import {
   formatManagerStatus,
@@ -66,21 +66,25 @@ function layoutManagersFigure(input: SheetInput): Mark[] {
   if (input.show.has('work')) return assignLayer('work', layoutSharedWork(input, view));
   const now = Math.max(view.at, input.instant.at);
   const ctx = { ...input, ...getAreas(input, view), view, labels: texts[input.lang], now };
-  return [layoutInstances, layoutLease, layoutLeaderTerms, layoutPods, layoutCommandLine].flatMap(
-    (layoutPart) => layoutPart(ctx),
-  );
+  return [
+    ...layoutInstances(ctx),
+    ...layoutLease(ctx),
+    ...assignLayer('turns', layoutLeaderTerms(view, now, input.lang, ctx.terms)),
+    ...layoutPods(ctx),
+    ...layoutCommandLine(ctx),
+  ];
 }
 
 /** The instances take the height that the step's other layers leave. */
-function getAreas(input: SheetInput, { cuts }: ManagersView) {
+function getAreas(input: SheetInput, view: ManagersView) {
   const { width, height } = getFluidSize(input);
   const { show, isNarrow } = input;
-  const termsHeight = cuts.length > 0 ? 60 : 42;
+  const termsHeight = measureLeaderTerms(view);
   const footer = show.has('options')
     ? 128
     : (show.has('pods') ? 56 : 0) + (show.has('turns') ? termsHeight + 10 : 0);
   const bottom = height - footer;
-  const top = isNarrow ? (cuts.length > 0 ? 62 : 76) : 0;
+  const top = isNarrow ? (view.cuts.length > 0 ? 62 : 76) : 0;
   const row = area(0, top, width, bottom - top);
   return {
     cards: show.has('second')
@@ -218,69 +222,6 @@ function layoutLease({ view, labels, lease, cards, now, isNarrow }: LayoutContex
       createBoxMark({ id: 'left', variant: 'solid', tone }, { ...bar, width: bar.width * share }),
     ]),
   ];
-}
-
-/** A row for each instance along a time axis. Two leaders at once would be one above the other. */
-function layoutLeaderTerms({ view, labels, terms, now }: LayoutContext): Mark[] {
-  const start = view.turns[0]?.from ?? 0;
-  const left = 84;
-  const rowCount = view.cuts.length > 0 ? 3 : 2;
-  const scale = (terms.width - left - 4) / Math.max(40_000_000, now - start);
-  const getSpan = (row: Area, from: number, to: number) =>
-    area(left + (from - start) * scale, row.y, Math.max(4, (to - from) * scale), row.height);
-  const rows = view.replicas.slice(0, 2).flatMap(({ name, role }, i) => {
-    const row = getRow(terms, i, rowCount, 4);
-    const heading = { id: `row-${i}`, text: labels.replica(i + 1), label: labels.roles[role][1] };
-    return [
-      createLabelMark({ ...heading, style: 'quiet' }, { x: 0, y: row.y + row.height / 2 }),
-      ...view.turns
-        .filter(({ replica }) => replica === name)
-        .map(({ from, to, isResigned }) => {
-          const label = labels.ledFor(name, formatFactDuration((to ?? now) - from));
-          return createBoxMark(
-            {
-              id: `turn-${from}`,
-              variant: 'solid',
-              tone,
-              label,
-              ...(isResigned && { tone: 'fail', details: [labels.resigned] }),
-            },
-            getSpan(row, from, to ?? now),
-          );
-        }),
-    ];
-  });
-  const cutRow = getRow(terms, 2, 3, 4);
-  const leaderRows = rowCount === 2 ? terms : { ...terms, height: cutRow.y - terms.y - 4 };
-  const [cutName, cutHint] = labels.disconnected;
-  const cuts = view.cuts.flatMap(({ from, to }, i) => [
-    ...(i === 0
-      ? [
-          createLabelMark(
-            { id: 'row-cuts', text: cutName, label: cutHint, style: 'quiet' },
-            { x: 0, y: cutRow.y + cutRow.height / 2 },
-          ),
-        ]
-      : []),
-    createBoxMark(
-      { id: `cut-${from}`, variant: 'tinted', tone: 'muted', label: cutHint },
-      getSpan(cutRow, Math.max(start, from), to ?? now),
-    ),
-  ]);
-  const gaps = view.turns.flatMap(({ to }, i) => {
-    const end = view.turns[i + 1]?.from ?? now;
-    if (to === null || end <= to) return [];
-    const [bounds, length] = [getSpan(leaderRows, to, end), formatFactDuration(end - to)];
-    const text =
-      [labels.noLeader(length), length].find(
-        (item) => measureText(item, 12) <= bounds.width - 12,
-      ) ?? '';
-    return createBoxMark(
-      { id: `gap-${to}`, variant: 'empty', text, label: labels.leaderlessGap },
-      bounds,
-    );
-  });
-  return assignLayer('turns', [...gaps, ...rows, ...cuts]);
 }
 
 function layoutPods({ view, labels, pods: row }: LayoutContext): Mark[] {

@@ -4,7 +4,7 @@
  * show the election timeout and the network's round trip on the same scale.
  */
 
-import { range } from 'd3-array';
+import { SECOND } from '../../../sim/base/kernel/time';
 import { getQuorumSize } from '../../../sim/base/network/quorumSize';
 import type {
   CampaignMessage,
@@ -12,9 +12,16 @@ import type {
   MemberView,
 } from '../../../sim/control-plane/etcd/viewTypes';
 import { type Area, area, getCenter, insetArea } from '../../../viz/geometry';
-import { createAxisMark } from '../../../viz/kit/axis';
-import { createBoxMark } from '../../../viz/kit/box';
 import { createLabelMark } from '../../../viz/kit/label';
+import {
+  createSpanMark,
+  createTimeAxis,
+  createTimeScale,
+  DURATION_HEIGHT,
+  placeSpan,
+  TIME_AXIS_HEIGHT,
+  TIME_UNITS,
+} from '../../../viz/kit/lanes';
 import { createArrowMark } from '../../../viz/kit/link';
 import type { Mark } from '../../../viz/marks';
 import { splitStack } from '../../../viz/stack';
@@ -30,11 +37,8 @@ import {
   type PastOutage,
   type RoleSpan,
 } from './roleSpans';
+import { type Context, getRoundTrip, placeBar, type TimelineInput } from './timelineParts';
 import { timelineTexts } from './timelineTexts';
-import { type Context, createBar, getRoundTrip, placeBar, type TimelineInput } from './timelineParts';
-
-const SECOND = 1_000_000;
-const AXIS_INTERVALS = 5;
 
 export function layoutElectionTimeline(input: TimelineInput, view: CampaignsView): Mark[] {
   const { fontSize, world, instant, lang } = input;
@@ -42,9 +46,9 @@ export function layoutElectionTimeline(input: TimelineInput, view: CampaignsView
   const hasOutages = view.plannedOutages.length + view.outages.length > 0;
   const [heading, limit, body, axis, rulers] = splitStack(bounds, [
     2 * fontSize,
-    hasOutages ? 1.2 * fontSize : 0,
+    hasOutages ? DURATION_HEIGHT * fontSize : 0,
     { grow: 1 },
-    2 * fontSize,
+    TIME_AXIS_HEIGHT * fontSize,
     (hasOutages ? 2.7 : 3.3) * fontSize,
   ]);
   const lanes = splitStack(
@@ -52,7 +56,6 @@ export function layoutElectionTimeline(input: TimelineInput, view: CampaignsView
     world.members.map(() => ({ grow: 1 })),
   );
   const left = bounds.x + 3 * fontSize;
-  const width = bounds.x + bounds.width - left;
   const outages = listPastOutages(view, instant.at);
   const timers = listPastTimers(view, instant.at);
   const context: Context = {
@@ -64,20 +67,17 @@ export function layoutElectionTimeline(input: TimelineInput, view: CampaignsView
     spans: world.members
       .flatMap(({ name }) => listRoleSpans(view, name, instant.at))
       .flatMap((span) => cutOutPeriods(span, [...outages, ...timers])),
-    toX: (micros) => left + width * Math.min(1, micros / view.until),
+    scale: createTimeScale(
+      { from: 0, to: view.until, second: SECOND },
+      left,
+      bounds.x + bounds.width,
+    ),
     formatTime: (micros) => timelineTexts[lang].seconds(formatSeconds(micros)),
     getLane: (member) => lanes[world.members.findIndex(({ name }) => name === member)] ?? body,
   };
-  const ticks = range(AXIS_INTERVALS + 1)
-    .map((i) => (i * view.until) / AXIS_INTERVALS)
-    .map((at) => ({ at, text: context.formatTime(at) }));
   return [
     createHeading(context, heading),
-    createAxisMark(
-      { id: 'axis', ticks, scale: context.toX },
-      { x: left, y: axis.y, width },
-      fontSize,
-    ),
+    createTimeAxis({ id: 'axis', units: TIME_UNITS[lang] }, context.scale, axis.y, fontSize),
     ...layoutVoteArrows(context),
     ...(hasOutages ? layoutTimeLimit(context, limit, axis.y) : layoutLeaderArrows(context)),
     ...world.members.flatMap((member) => layoutLane(context, member)),
@@ -152,7 +152,7 @@ function layoutLane(context: Context, { id, name, timer }: MemberView): Mark[] {
     const tone = span.hasFailed ? 'fail' : 'etcd';
     if (span.role === 'leader') {
       const wordings = [raftTexts[lang].role.leader];
-      return createBar({ ...item, variant: 'solid', tone }, wordings, box, fontSize);
+      return createSpanMark({ ...item, variant: 'solid', tone, wordings }, box, fontSize);
     }
     // On a fast network a lost candidacy is too short for words, so the wait after it has them.
     const previous = spans[i - 1];
@@ -161,7 +161,7 @@ function layoutLane(context: Context, { id, name, timer }: MemberView): Mark[] {
         ? ({ variant: 'tinted', tone: 'fail' } as const)
         : ({ variant: 'plain' } as const);
       const wordings = [texts.votedForItself, texts.votes(previous.votes)];
-      return createBar({ ...item, ...appearance }, wordings, box, fontSize);
+      return createSpanMark({ ...item, ...appearance, wordings }, box, fontSize);
     }
     if (span.role !== 'candidate') {
       const vote = context.view.messages.find(
@@ -172,7 +172,7 @@ function layoutLane(context: Context, { id, name, timer }: MemberView): Mark[] {
       const showsVote = vote && (!hasOutages || context.outages.some(({ at }) => at < vote.sentAt));
       const idle = hasOutages ? raftTexts[lang].role.follower : texts.waits;
       const wordings = [showsVote ? texts.votedFor(vote.to) : idle];
-      return createBar({ ...item, variant: 'plain' }, wordings, box, fontSize);
+      return createSpanMark({ ...item, variant: 'plain', wordings }, box, fontSize);
     }
     const votes = texts.votes(span.votes);
     // A bare number of votes would be read as the term.
@@ -182,14 +182,15 @@ function layoutLane(context: Context, { id, name, timer }: MemberView): Mark[] {
       span.hasFailed ? '×' : '…',
     ];
     const label = `${item.label}, ${votes}`;
-    return createBar({ ...item, label, variant: 'tinted', tone }, wordings, box, fontSize);
+    return createSpanMark({ ...item, label, variant: 'tinted', tone, wordings }, box, fontSize);
   });
   bars.push(...layoutOutages(context, id, name), ...layoutTimers(context, id, name));
   const now = context.instant.at;
   const timerBox = placeBar(context, name, now, timer?.dueAt ?? now);
   if (!hasOutages && spans.length === 1 && timerBox.width > 1) {
     const timerItem = { id: `${id} timer`, label: texts.timerWhy(name), variant: 'empty' } as const;
-    bars.push(createBar(timerItem, now === 0 ? [texts.timer] : [], timerBox, fontSize));
+    const wordings = now === 0 ? [texts.timer] : [];
+    bars.push(createSpanMark({ ...timerItem, wordings }, timerBox, fontSize));
   }
   const latest =
     context.view.changes.findLast(({ member, at }) => member === name && at <= now) ??
@@ -229,7 +230,7 @@ function layoutVoteArrows(context: Context): Mark[] {
  * Draws the first leader's first append and its response, for the members in the adjacent lanes.
  */
 function layoutLeaderArrows(context: Context): Mark[] {
-  const { view, spans, world, instant, toX, getLane, fontSize, lang } = context;
+  const { view, spans, world, instant, scale, getLane, fontSize, lang } = context;
   const [leader] = spans.filter(({ role }) => role === 'leader').sort((a, b) => a.at - b.at);
   if (leader === undefined) return [];
   const index = world.members.findIndex(({ name }) => name === leader.member);
@@ -251,14 +252,14 @@ function layoutLeaderArrows(context: Context): Mark[] {
       ];
       if (instant.at < answer.dueAt) return arrows;
       const at = {
-        x: toX(answer.dueAt) + fontSize / 3,
+        x: scale.toX(answer.dueAt) + fontSize / 3,
         y: Math.max(getLane(name).y, getLane(leader.member).y),
       };
       const { tooLate, inTime } = timelineTexts[lang];
       const note = isLate
         ? { id: `late ${name}`, text: tooLate, style: 'strong no' }
         : { id: `timely ${name}`, text: inTime, style: 'strong' };
-      const availableWidth = toX(view.until) - at.x;
+      const availableWidth = scale.right - at.x;
       if (!isLate && createLabelMark(note, at, fontSize).width > availableWidth) return arrows;
       return [...arrows, createLabelMark(note, at, fontSize, availableWidth)];
     });
@@ -266,7 +267,7 @@ function layoutLeaderArrows(context: Context): Mark[] {
 
 /** Draws a message as an arrow, up to its current position. */
 function layoutArrow(
-  { instant, toX, getLane, fontSize }: Context,
+  { instant, scale, getLane, fontSize }: Context,
   id: string,
   { says: messageType, from, to, sentAt, dueAt }: CampaignMessage,
   tone: 'ink' | 'etcd' | 'fail',
@@ -274,16 +275,16 @@ function layoutArrow(
   if (sentAt >= instant.at) return [];
   const [fromY, toY] = [getCenter(getLane(from)).y, getCenter(getLane(to)).y];
   const edge = 0.75 * fontSize * Math.sign(toY - fromY);
-  const start = { x: toX(sentAt), y: fromY + edge };
+  const start = { x: scale.toX(sentAt), y: fromY + edge };
   const progress = Math.min(1, (instant.at - sentAt) / (dueAt - sentAt));
-  const tip = getPointBetween(start, { x: toX(dueAt), y: toY - edge }, progress);
+  const tip = getPointBetween(start, { x: scale.toX(dueAt), y: toY - edge }, progress);
   return [
     createArrowMark({ id, route: [start, tip], tone, isDashed: messageType === 'no' }, fontSize),
   ];
 }
 
 function layoutRulers(context: Context, box: Area): Mark[] {
-  const { world, spans, fontSize, lang, toX, formatTime } = context;
+  const { world, spans, fontSize, lang, scale, formatTime } = context;
   const [member] = world.members;
   const roundTrip = getRoundTrip(context);
   if (member === undefined || roundTrip === undefined) return [];
@@ -293,10 +294,8 @@ function layoutRulers(context: Context, box: Area): Mark[] {
   const max = customTimeouts?.max ?? 2 * electionTimeout;
   const isTooShort = min < roundTrip && spans.some(({ hasFailed }) => hasFailed);
   const [tripRow, timeoutRow] = splitStack(box, [{ grow: 1 }, { grow: 1 }], { gap: fontSize / 4 });
-  const place = (row: Area, from: number, to: number) =>
-    area(toX(from), row.y, toX(to) - toX(from), row.height);
   const labelAfter = (id: string, text: string, row: Area, micros: number) => {
-    const at = { x: toX(micros) + fontSize / 2, y: getCenter(row).y };
+    const at = { x: scale.toX(micros) + fontSize / 2, y: getCenter(row).y };
     const item = { id, text, style: isTooShort ? 'strong no' : '' };
     return createLabelMark(item, at, fontSize, row.x + row.width - at.x);
   };
@@ -309,21 +308,29 @@ function layoutRulers(context: Context, box: Area): Mark[] {
     texts.roundTrip(formatTime(roundTrip)) + (isTooShort ? `, ${texts.exceedsTimeout}` : '');
   const names = isNameInside ? [name, formatTime(min)] : [];
   const parts = [
-    { id: 'timeout', variant: 'tinted', words: names, bar: place(timeoutRow, 0, min) },
-    { id: 'extra wait', variant: 'empty', words: [texts.extra], bar: place(timeoutRow, min, max) },
+    {
+      id: 'timeout',
+      variant: 'tinted',
+      wordings: names,
+      bar: placeSpan(scale, timeoutRow, 0, min),
+    },
+    {
+      id: 'extra wait',
+      variant: 'empty',
+      wordings: [texts.extra],
+      bar: placeSpan(scale, timeoutRow, min, max),
+    },
   ] as const;
   return [
-    createBoxMark(
+    createSpanMark(
       { ...trip, variant: 'solid', tone: 'ink' },
-      place(tripRow, 0, roundTrip),
+      placeSpan(scale, tripRow, 0, roundTrip),
       fontSize,
     ),
     labelAfter('round trip name', tripName, tripRow, roundTrip),
     ...parts
       .filter(({ bar }) => bar.width > 0)
-      .map(({ id, variant, words, bar }) =>
-        createBar({ ...timeout, id, variant }, words, bar, fontSize),
-      ),
+      .map(({ bar, ...part }) => createSpanMark({ ...timeout, ...part }, bar, fontSize)),
     ...(isNameInside ? [] : [labelAfter('timeout name', name, timeoutRow, max)]),
   ];
 }

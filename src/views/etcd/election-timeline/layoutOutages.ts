@@ -4,15 +4,19 @@
  */
 
 import { range } from 'd3-array';
-import { type Area, area, getCenter } from '../../../viz/geometry';
-import { createBoxMark } from '../../../viz/kit/box';
+import { type Area, getCenter } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';
-import { createArrowMark } from '../../../viz/kit/link';
+import {
+  createMomentLine,
+  createSpanMark,
+  layoutDuration,
+  placeSpan,
+} from '../../../viz/kit/lanes';
 import { pathData } from '../../../viz/kit/paths';
 import type { Mark } from '../../../viz/marks';
 import { splitStack } from '../../../viz/stack';
+import { type Context, getRoundTrip, placeBar } from './timelineParts';
 import { timelineTexts } from './timelineTexts';
-import { type Context, createBar, getRoundTrip, placeBar } from './timelineParts';
 
 /** Draws a member's outages: past ones as solid bars, and future ones as outlines. */
 export function layoutOutages(context: Context, id: string, name: string): Mark[] {
@@ -43,7 +47,7 @@ export function layoutOutages(context: Context, id: string, name: string): Mark[
   });
   return [...past, ...coming]
     .filter(({ box }) => box.width >= 1)
-    .map(({ item, words, box }) => createBar(item, words, box, fontSize));
+    .map(({ item, words, box }) => createSpanMark({ ...item, wordings: words }, box, fontSize));
 }
 
 /** Draws a member's timers: filled as far as they have run, and an outline for the rest. */
@@ -68,34 +72,33 @@ export function layoutTimers(context: Context, id: string, name: string): Mark[]
       return parts
         .filter(({ box }) => box.width >= 1)
         .map(({ key, variant, box, words }) =>
-          createBar({ id: `${id} ${key} ${at}`, label, variant }, words, box, fontSize),
+          createSpanMark(
+            { id: `${id} ${key} ${at}`, label, variant, wordings: words },
+            box,
+            fontSize,
+          ),
         );
     });
 }
 
 /** Measures the time from the last outage to the end of the timeline, where the run is judged. */
 export function layoutTimeLimit(context: Context, row: Area, bottom: number): Mark[] {
-  const { view, toX, lang, fontSize, formatTime } = context;
+  const { view, scale, lang, fontSize, formatTime } = context;
   const last = view.plannedOutages.at(-1);
   if (last === undefined || context.show.has('standalone')) return [];
-  const [left, right, { y }] = [toX(last.at), toX(view.until), getCenter(row)];
   const text = timelineTexts[lang].timeLimit(formatTime(view.until - last.at));
-  const at = { x: (left + right) / 2, y };
-  const label = createLabelMark({ id: 'limit', text, style: 'middle' }, at, fontSize);
-  const arrows = [
-    { from: label.x - fontSize / 3, to: left },
-    { from: label.x + label.width + fontSize / 3, to: right },
-  ].map(({ from, to }, i) =>
-    createArrowMark({ id: `limit arrow ${i}`, route: [from, to].map((x) => ({ x, y })) }, fontSize),
-  );
-  const line = area(right, row.y, 1, bottom - row.y);
-  const item = { id: 'limit line', variant: 'solid', tone: 'ink' } as const;
-  return [label, ...arrows, createBoxMark(item, line, fontSize)];
+  return [
+    ...layoutDuration({ id: 'limit', text }, scale, [last.at, view.until], row.y, fontSize),
+    createMomentLine({ id: 'limit line', tone: 'ink' }, scale, view.until, [
+      row.y + row.height,
+      bottom,
+    ]),
+  ];
 }
 
 /** Draws the timeout from the first outage on, divided into round trips. */
 export function layoutTimeoutRuler(context: Context, box: Area): Mark[] {
-  const { world, view, toX, lang, fontSize, formatTime } = context;
+  const { world, view, scale, lang, fontSize, formatTime } = context;
   const [member] = world.members;
   const roundTrip = getRoundTrip(context);
   if (member === undefined || !roundTrip) return [];
@@ -103,23 +106,28 @@ export function layoutTimeoutRuler(context: Context, box: Area): Mark[] {
   const { electionTimeout: timeout, customTimeouts } = member;
   const start = (view.plannedOutages[0] ?? view.outages[0])?.at ?? 0;
   const [barRow, nameRow] = splitStack(box, [{ grow: 1 }, { grow: 1 }]);
-  const place = (from: number, to: number) =>
-    area(toX(start + from), barRow.y, toX(start + to) - toX(start + from), barRow.height);
+  const place = (from: number, to: number) => placeSpan(scale, barRow, start + from, start + to);
   const [bar, extra] = [place(0, timeout), place(timeout, customTimeouts?.max ?? 2 * timeout)];
   const trips = Math.round(timeout / roundTrip);
   const dividers = range(1, trips).map(
-    (i) => pathData`M${toX(start + i * roundTrip) - bar.x} 0v${bar.height}`,
+    (i) => pathData`M${scale.toX(start + i * roundTrip) - bar.x} 0v${bar.height}`,
   );
   const label = texts.roundTripWhy(formatTime(roundTrip));
   const text = texts.timeoutInTrips(formatTime(timeout), trips);
   const at = { x: bar.x, y: getCenter(nameRow).y };
   return [
     {
-      ...createBoxMark({ id: 'timeout', label, variant: 'tinted' }, bar, fontSize),
+      ...createSpanMark({ id: 'timeout', label, variant: 'tinted' }, bar, fontSize),
       parts: [{ path: dividers.join(''), stroke: 'tone', strokeWidth: 1 }],
     },
     ...(extra.width > 0
-      ? [createBar({ id: 'extra wait', variant: 'empty' }, [texts.extra], extra, fontSize)]
+      ? [
+          createSpanMark(
+            { id: 'extra wait', variant: 'empty', wordings: [texts.extra] },
+            extra,
+            fontSize,
+          ),
+        ]
       : []),
     createLabelMark({ id: 'timeout name', text }, at, fontSize, box.x + box.width - at.x),
   ];

@@ -1,10 +1,9 @@
 /** What the parts of the election timeline share. */
 
-import type { CampaignsView } from '../../../sim/control-plane/etcd/viewTypes';
-import { type Area, area, getCenter } from '../../../viz/geometry';
-import { type BoxItem, createBoxMark } from '../../../viz/kit/box';
-import { fitMarkText, type Mark } from '../../../viz/marks';
 import type { FigureProps } from '../../../hooks/viewProps';
+import type { CampaignsView } from '../../../sim/control-plane/etcd/viewTypes';
+import { type Area, getCenter } from '../../../viz/geometry';
+import { placeSpan, type TimeScale } from '../../../viz/kit/lanes';
 import type { RaftWorld } from '../raftWorld';
 import type { PastOutage, PastTimer, RoleSpan } from './roleSpans';
 
@@ -20,30 +19,18 @@ export interface Context extends TimelineInput {
   readonly timers: readonly PastTimer[];
   /** True if the run has any outage, even if none has begun yet. */
   readonly hasOutages: boolean;
-  readonly toX: (micros: number) => number;
+  readonly scale: TimeScale;
   readonly formatTime: (micros: number) => string;
   readonly getLane: (member: string) => Area;
 }
 
 /** The place of a bar in a member's lane, with a gap before the next bar. */
 export function placeBar(context: Context, member: string, from: number, to: number): Area {
-  const { toX, fontSize } = context;
+  const { scale, fontSize } = context;
   const lane = context.getLane(member);
   const height = Math.min(1.4 * fontSize, lane.height - 2);
-  return area(toX(from), getCenter(lane).y - height / 2, toX(to) - toX(from) - 1, height);
-}
-
-/** Draws a bar with the first of `wordings` that fits. */
-export function createBar(
-  item: BoxItem,
-  wordings: readonly string[],
-  box: Area,
-  fontSize: number,
-): Mark {
-  const className = item.variant === 'solid' ? 'middle strong inverse' : 'middle';
-  const place = { x: box.width / 2, y: box.height / 2, className };
-  const texts = fitMarkText(wordings, [fontSize], box.width - 4, place);
-  return { ...createBoxMark(item, box, fontSize), texts };
+  const span = placeSpan(scale, { y: getCenter(lane).y - height / 2, height }, from, to);
+  return { ...span, width: span.width - 1 };
 }
 
 /** The lowest round trip between the first two members, in microseconds. */
