@@ -10,7 +10,15 @@ import { createLogEntryMark } from '../../viz/kit/member';
 import { buildPolyline, pathData } from '../../viz/kit/paths';
 import { type Mark, markText } from '../../viz/marks';
 import { measureText, truncateEnd } from '../../viz/text';
-import { createColumnHeader, createRowHeader, getCellArea, getColumnX, LOG_TABLE, type LogColumns, layoutIndexes } from './logTable';
+import {
+  createColumnHeader,
+  createRowHeader,
+  getCellArea,
+  getColumnX,
+  LOG_TABLE,
+  type LogColumns,
+  layoutIndexes,
+} from './logTable';
 import { getAppearanceLabel, getMemberAppearance } from './memberDescription';
 import type { RaftTexts } from './raftTexts';
 import { findPartitionSide, getLeaders, type RaftWorld } from './raftWorld';

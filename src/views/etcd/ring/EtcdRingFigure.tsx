@@ -7,10 +7,10 @@ import { drawMarks } from '../../../viz/drawMarks';
 import { getMinLabelSize } from '../../../viz/labelSize';
 import { assignLayer, highlightMarks } from '../../../viz/marks';
 import { layoutWithOmissions } from '../../../viz/omissions';
+import { layoutElectionTimeline } from '../election-timeline/layoutElectionTimeline';
 import { getAppearanceLabel, getMemberAppearance, getRingAriaLabel } from '../memberDescription';
 import { raftTexts } from '../raftTexts';
 import { readRaftWorld } from '../raftWorld';
-import { layoutElectionTimeline } from '../election-timeline/layoutElectionTimeline';
 import { layoutControls } from './experimentControls';
 import { layoutRingFigure } from './layoutRingFigure';
 import { addZoneLayers } from './zones';
@@ -36,13 +36,16 @@ export default function EtcdRingFigure(props: FigureProps) {
   const campaigns = instant.objects.get('campaigns');
   const picture =
     props.show.has('stopwatch') && campaigns?.kind === 'campaigns'
-    ? assignLayer('stopwatch', layoutElectionTimeline({ ...input, fontSize, bounds: controls.rest }, campaigns))
-    : layoutWithOmissions(
-      (bounds) => layoutRingFigure(addZoneLayers({ ...input, bounds })),
-      controls.rest,
-      lang,
-      fontSize,
-    );
+      ? assignLayer(
+          'stopwatch',
+          layoutElectionTimeline({ ...input, fontSize, bounds: controls.rest }, campaigns),
+        )
+      : layoutWithOmissions(
+          (bounds) => layoutRingFigure(addZoneLayers({ ...input, bounds })),
+          controls.rest,
+          lang,
+          fontSize,
+        );
   const marks = [...picture, ...controls.marks];
   return (
     <div className="raft ring-figure">

@@ -25,9 +25,10 @@ export function layoutClients(context: RingContext, obstacles: readonly Area[]) 
   const { show, fontSize, bounds, members, leases, everShows } = context;
   const clients = listClients(context);
   const isBrief =
-    !show.has('zones') && (everShows('copies') ||
-    context.world.clients.length > 2 ||
-    (everShows('titled') && clients.length > 1));
+    !show.has('zones') &&
+    (everShows('copies') ||
+      context.world.clients.length > 2 ||
+      (everShows('titled') && clients.length > 1));
   const isOperator = everShows('voters');
   const maxWidth = isOperator
     ? context.hasCaptions
@@ -51,9 +52,13 @@ export function layoutClients(context: RingContext, obstacles: readonly Area[]) 
     const anchor = findTarget(show.has('details') ? -1 : 0) ?? members[0] ?? context.center;
     const hasFile = everShows('file') && client.operations[0]?.label.startsWith('put ') === true;
     const slotLines = show.has('zones')
-      ? Math.min(lineCount, 1 + describeRequest(context, client, maxWidth - PADDING * fontSize).length)
+      ? Math.min(
+          lineCount,
+          1 + describeRequest(context, client, maxWidth - PADDING * fontSize).length,
+        )
       : lineCount;
-    const slotHeight = getTerminalHeight(slotLines, fontSize) + (hasFile ? FILE_HEIGHT * fontSize : 0);
+    const slotHeight =
+      getTerminalHeight(slotLines, fontSize) + (hasFile ? FILE_HEIGHT * fontSize : 0);
     const slotWidth = isBrief && !show.has('details') ? Math.min(maxWidth, 9 * fontSize) : maxWidth;
     const slot =
       isOperator && terminals.length === 0
@@ -122,7 +127,8 @@ export function layoutClients(context: RingContext, obstacles: readonly Area[]) 
 /** A lesson's clients appear with their first request, and later ones avoid earlier ones. */
 export function listClients({ world, show, titles }: RingInput): readonly ClientView[] {
   if (!show.has('clients')) return [];
-  if (show.has('zones')) return world.clients.slice(0, 1).filter(({ operations }) => operations.length > 0);
+  if (show.has('zones'))
+    return world.clients.slice(0, 1).filter(({ operations }) => operations.length > 0);
   if (show.has('details'))
     return world.clients
       .filter(({ operations }) => operations.length > 0)
@@ -255,11 +261,18 @@ export function describeLatest(
 }
 
 /** The latest request, which breaks after a key's slashes, and its outcome in a word. */
-function describeRequest({ texts, fontSize }: RingContext, client: ClientView, width: number): string[] {
+function describeRequest(
+  { texts, fontSize }: RingContext,
+  client: ClientView,
+  width: number,
+): string[] {
   const operation = client.operations.at(-1);
   if (operation === undefined) return [];
   const lines = wrapText(operation.label.replaceAll('/', '/ '), fontSize, width, 'mono');
-  return [...lines.map((line) => line.replaceAll('/ ', '/')), texts.figure.outcomes[operation.outcome]];
+  return [
+    ...lines.map((line) => line.replaceAll('/ ', '/')),
+    texts.figure.outcomes[operation.outcome],
+  ];
 }
 
 const TIMEOUT_ERRORS: ReadonlySet<string> = new Set([

@@ -30,7 +30,12 @@ export function layoutEntries(
 ): Mark[] {
   const { fontSize, show, texts, world } = context;
   const rows = listRows(context, member).filter((row) => row.length > 0);
-  const { getY, getLeft } = placeEntryRows(context, member, caption, hasStackAbove(context, member));
+  const { getY, getLeft } = placeEntryRows(
+    context,
+    member,
+    caption,
+    hasStackAbove(context, member),
+  );
   const firstRow = show.has('disks') ? 1 : 0;
   const marks = rows.flatMap((row, rowIndex) => {
     const maxWidth = (caption?.width ?? getRowWidth(context, member) - 1.5 * fontSize) / row.length;

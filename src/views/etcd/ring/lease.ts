@@ -14,7 +14,9 @@ import type { RingContext } from './ringContext';
 export function layoutLease(context: RingContext, obstacles: readonly Area[]): Mark[] {
   const { leases, members, center, now, texts, fontSize, size, show } = context;
   if (!show.has('leases') || leases === undefined)
-    return show.has('copies') && !show.has('zones') && members.length === 3 ? [layoutName(context, obstacles)] : [];
+    return show.has('copies') && !show.has('zones') && members.length === 3
+      ? [layoutName(context, obstacles)]
+      : [];
   // A stopped member still has a lease that the others have revoked.
   const [lease] = members.flatMap(({ name, status }) =>
     status === 'stopped' ? [] : (leases.byMember[name] ?? []),

@@ -10,7 +10,7 @@ import { getReservedAreas } from './compactRing';
 import { layoutLease } from './lease';
 import { layoutMajority, layoutRules, layoutVoters, layoutVotes } from './quorum';
 import type { RingContext, RingCore, RingParts } from './ringContext';
-import { layoutZoneNames, layoutZoneAreas } from './zones';
+import { layoutZoneAreas, layoutZoneNames } from './zones';
 
 export function layoutLessonParts(
   { context, captionAreas }: RingArrangement,

@@ -115,7 +115,11 @@ function getRimWidth({ reach }: RingGeometry): number {
   return reach / 9;
 }
 
-function buildRim(ring: RingGeometry, share: number, radius = ring.reach - getRimWidth(ring)): string {
+function buildRim(
+  ring: RingGeometry,
+  share: number,
+  radius = ring.reach - getRimWidth(ring),
+): string {
   const center = { x: ring.size / 2, y: ring.size / 2 };
   return buildArcPath(center, radius, 0, 360 * Math.min(1, share));
 }

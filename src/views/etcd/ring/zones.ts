@@ -37,7 +37,12 @@ function isDown(members: readonly PlacedMember[]): boolean {
 export function layoutZoneAreas(context: RingContext): Mark[] {
   return listZones(context).map(([zone, members]) => {
     const tone = isDown(members) ? 'fail' : 'ink';
-    const region = createRegionMark({ id: `zone/${zone}` }, members, getRegionRadius(context), tone);
+    const region = createRegionMark(
+      { id: `zone/${zone}` },
+      members,
+      getRegionRadius(context),
+      tone,
+    );
     // Only the fill is kept, because an outline would look like one more wire.
     return { ...region, parts: region.parts?.slice(1) ?? [] };
   });

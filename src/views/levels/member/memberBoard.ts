@@ -10,7 +10,14 @@ import type {
   PendingQuorum,
   PendingVote,
 } from '../../../sim/control-plane/etcd/raft/takenOver';
-import { type Area, area, containsArea, getCenter, insetArea, type Point } from '../../../viz/geometry';
+import {
+  type Area,
+  area,
+  containsArea,
+  getCenter,
+  insetArea,
+  type Point,
+} from '../../../viz/geometry';
 import { createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createMessageMark, measureMessage } from '../../../viz/kit/message';
@@ -75,11 +82,20 @@ function addVoteMoves(
     { x: own.x - distance, y: own.y },
   ].map((at) => createMessageMark(item, { ...at, direction: { x: 0, y: 1 } }, fontSize));
   const ballot = chooseFree(stage, ballots, marks);
-  const [inward, outward]: [Side, Side] = candidatePlace.x < own.x ? ['right', 'left'] : ['left', 'right'];
+  const [inward, outward]: [Side, Side] =
+    candidatePlace.x < own.x ? ['right', 'left'] : ['left', 'right'];
   const grantItem = { option: 'grant', icon: 'check', text: texts.grant } as const;
-  const grant = chooseFree(stage, listHandlesBeside(turn, grantItem, candidateArea, [inward, outward]), [...marks, ballot]);
+  const grant = chooseFree(
+    stage,
+    listHandlesBeside(turn, grantItem, candidateArea, [inward, outward]),
+    [...marks, ballot],
+  );
   const rejectItem = { option: 'reject', icon: 'cross', text: texts.reject } as const;
-  const reject = chooseFree(stage, listHandlesBeside(turn, rejectItem, request, [outward, inward]), [...marks, ballot, grant]);
+  const reject = chooseFree(
+    stage,
+    listHandlesBeside(turn, rejectItem, request, [outward, inward]),
+    [...marks, ballot, grant],
+  );
   return {
     draggedKey: ballot.key,
     marks: [
@@ -95,7 +111,12 @@ function addVoteMoves(
 }
 
 /** The ways to put a move's handle beside `anchor`, with its text farther out or below it. */
-function listHandlesBeside(turn: Turn, item: MoveItem, anchor: Area, sides: readonly Side[]): Mark[] {
+function listHandlesBeside(
+  turn: Turn,
+  item: MoveItem,
+  anchor: Area,
+  sides: readonly Side[],
+): Mark[] {
   return sides.flatMap((side) => {
     const x = side === 'left' ? anchor.x - HANDLE_GAP : anchor.x + anchor.width + HANDLE_GAP;
     const center = { x, y: getCenter(anchor).y };
@@ -106,9 +127,15 @@ function listHandlesBeside(turn: Turn, item: MoveItem, anchor: Area, sides: read
 }
 
 /** The first candidate that is inside the ring's area and covers no words, or else the first. */
-function chooseFree({ bounds }: RaftStage, candidates: readonly Mark[], marks: readonly Mark[]): Mark {
+function chooseFree(
+  { bounds }: RaftStage,
+  candidates: readonly Mark[],
+  marks: readonly Mark[],
+): Mark {
   const inside = candidates.filter((mark) => containsArea(bounds, mark));
-  const worded = marks.filter(({ texts }) => texts?.length).map((mark) => insetArea(mark, -CLEARANCE, 0));
+  const worded = marks
+    .filter(({ texts }) => texts?.length)
+    .map((mark) => insetArea(mark, -CLEARANCE, 0));
   return findFree(inside, worded) ?? (candidates[0] as Mark);
 }
 
@@ -142,8 +169,14 @@ function addLeaderMoves(
   const clients = marks.find(({ key }) => key === CLIENTS_KEY) ?? area(0, 0, 0, 0);
   // The answer's handle is on its way to the clients, or else under their terminal.
   const answers = [
-    { at: { x: (clients.x + clients.width + own.x - reach) / 2, y: own.y - HANDLE_GAP / 2 }, side: 'below' } as const,
-    { at: { x: HANDLE_GAP - 8, y: clients.y + clients.height + HANDLE_GAP - 8 }, side: 'right' } as const,
+    {
+      at: { x: (clients.x + clients.width + own.x - reach) / 2, y: own.y - HANDLE_GAP / 2 },
+      side: 'below',
+    } as const,
+    {
+      at: { x: HANDLE_GAP, y: clients.y + clients.height + HANDLE_GAP - 8 },
+      side: 'right',
+    } as const,
   ].map(({ at, side }) => createMoveHandle(turn, { ...item, side }, at));
   const hasAskedFollowers = kind === 'commit' || acks.length > 1;
   const waitItem = hasAskedFollowers
@@ -174,7 +207,12 @@ function listWaitingPlaces({ center, bounds }: RaftStage): Point[] {
 export function layoutWaiting(stage: RaftStage, marks: readonly Mark[]): Mark[] {
   const { scene, texts, fontSize } = stage;
   if (!scene.isVeiled || !scene.round || scene.requests.at(-1)?.result !== 'waiting') return [];
-  const item = { id: 'waiting', text: texts.waiting, style: 'middle quiet', icon: 'clock' } as const;
+  const item = {
+    id: 'waiting',
+    text: texts.waiting,
+    style: 'middle quiet',
+    icon: 'clock',
+  } as const;
   const clocks = listWaitingPlaces(stage).map((at) => createLabelMark(item, at, fontSize));
   return [chooseFree(stage, clocks, marks)];
 }

@@ -140,7 +140,13 @@ const en = {
 };
 
 const ko: typeof en = {
-  roles: { leader: '리더', follower: '팔로워', candidate: '후보', down: '꺼짐', unknown: '알 수 없음' },
+  roles: {
+    leader: '리더',
+    follower: '팔로워',
+    candidate: '후보',
+    down: '꺼짐',
+    unknown: '알 수 없음',
+  },
   you: '나',
   youLabel: '내가 아는 것은 내 임기, 내가 던진 표, 내 로그, 받은 메시지뿐이에요.',
   peerLabel: (name) => `${name} 멤버의 상태는 볼 수 없어요.`,

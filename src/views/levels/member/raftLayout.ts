@@ -33,7 +33,12 @@ export function layoutRaftStage(stage: RaftStage, isStudents: boolean): Mark[] {
     route: [getCenter(terminal), getPlace(scene.you)],
     state: findShownRequest(stage)?.member === scene.you ? 'healthy' : 'unused',
   });
-  return [...layoutWires(stage), clientLink, ...fixedMarks, ...layoutWireMessages(stage, fixedMarks)];
+  return [
+    ...layoutWires(stage),
+    clientLink,
+    ...fixedMarks,
+    ...layoutWireMessages(stage, fixedMarks),
+  ];
 }
 
 function layoutMember(stage: RaftStage, member: StagedMember, isStudents: boolean): Mark[] {
@@ -72,7 +77,12 @@ function layoutValue(stage: RaftStage, member: StagedMember): Mark[] {
   if (shownData !== 'values' || (entry === undefined && scene.isVeiled)) return [];
   const text = entry?.write ?? texts.empty;
   const { width, height } = measureLogEntry(text, fontSize);
-  const { getLeft, getY } = placeEntryRows(stage, member, member.caption, member.name === scene.you);
+  const { getLeft, getY } = placeEntryRows(
+    stage,
+    member,
+    member.caption,
+    member.name === scene.you,
+  );
   const cell = { id: `value/${member.name}`, member, entry, text };
   return [createEntryCell(stage, cell, area(getLeft(width), getY(0), width, height), fontSize)];
 }

@@ -11,7 +11,13 @@ import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createLogEntryMark } from '../../../viz/kit/member';
 import type { Mark, Tone } from '../../../viz/marks';
-import { createColumnHeader, createRowHeader, getCellArea, LOG_TABLE, layoutIndexes } from '../../etcd/logTable';
+import {
+  createColumnHeader,
+  createRowHeader,
+  getCellArea,
+  LOG_TABLE,
+  layoutIndexes,
+} from '../../etcd/logTable';
 import { strikeOut } from '../../etcd/ring/entries';
 import type { RaftScene, SceneMember } from './raftScene';
 import type { RaftStage } from './raftStage';
@@ -42,9 +48,10 @@ export function describeSceneMember(
     return { appearance: 'follower', tone: 'muted', label: texts.peerLabel(name) };
   return {
     appearance: role === 'down' ? 'stopped' : role,
-    label: name === scene.you && scene.isVeiled
-      ? `${texts.memberLabel(name, texts.roles[role], term)} ${texts.youLabel}`
-      : texts.memberLabel(name, texts.roles[role], term),
+    label:
+      name === scene.you && scene.isVeiled
+        ? `${texts.memberLabel(name, texts.roles[role], term)} ${texts.youLabel}`
+        : texts.memberLabel(name, texts.roles[role], term),
     ...(scene.rivals.includes(name) && { tone: 'fail' }),
   };
 }
@@ -73,7 +80,10 @@ export function createEntryCell(
   return result === 'lost' ? strikeOut(mark) : mark;
 }
 
-function findResult({ requests }: RaftScene, { write }: PictureEntry): 'lost' | 'stale' | undefined {
+function findResult(
+  { requests }: RaftScene,
+  { write }: PictureEntry,
+): 'lost' | 'stale' | undefined {
   return (['lost', 'stale'] as const).find((harm) =>
     requests.some(({ result, pair }) => result === harm && pair === write),
   );

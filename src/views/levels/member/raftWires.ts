@@ -61,7 +61,10 @@ function toConnectivity(scene: RaftScene): Connectivity {
   });
   return {
     sides: isPartition ? sides : [],
-    cuts: scene.cuts.flatMap(([a, b]) => [{ from: a, to: b }, { from: b, to: a }]),
+    cuts: scene.cuts.flatMap(([a, b]) => [
+      { from: a, to: b },
+      { from: b, to: a },
+    ]),
   };
 }
 
@@ -114,7 +117,10 @@ function listMessageCandidates(stage: RaftStage, message: PictureMessage): Mark[
 }
 
 /** A message has the same words as in the opened etcd. */
-function listWordings({ texts, ringTexts }: RaftStage, { kind, write = '' }: PictureMessage): string[] {
+function listWordings(
+  { texts, ringTexts }: RaftStage,
+  { kind, write = '' }: PictureMessage,
+): string[] {
   const { vote, yes, no, leads, store, stored } = ringTexts.messages;
   if (kind === 'append') return [store(write), write];
   return [{ ...texts.messages, requestVote: vote, grant: yes, reject: no, leads, stored }[kind]];
@@ -142,6 +148,9 @@ function layoutNoResponseTags(stage: RaftStage, obstacles: readonly Mark[]): Mar
 }
 
 /** The first of the marks that covers no obstacle. */
-export function findFree(candidates: readonly Mark[], obstacles: readonly Area[]): Mark | undefined {
+export function findFree(
+  candidates: readonly Mark[],
+  obstacles: readonly Area[],
+): Mark | undefined {
   return candidates.find((mark) => !obstacles.some((other) => areasOverlap(other, mark)));
 }

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../../../src/scenario/read/yaml';
+import { layoutElectionTimeline } from '../../../../src/views/etcd/election-timeline/layoutElectionTimeline';
+import { listRoleSpans } from '../../../../src/views/etcd/election-timeline/roleSpans';
 import { readRaftWorld } from '../../../../src/views/etcd/raftWorld';
-import { layoutTimelineOrZones } from '../../../../src/views/etcd/timeline-and-zones/layoutTimelineOrZones';
-import { listRoleSpans } from '../../../../src/views/etcd/timeline-and-zones/roleSpans';
 import { runExperiment } from '../../../../src/worker/experiments/experimentRun';
 import { listShownYaml } from '../../../../src/worker/experiments/experimentYaml';
 import { ScenePlayback } from '../../../../src/worker/lessons/sceneTiming';
@@ -20,15 +20,16 @@ async function play(id: string, setting: number[]) {
   const film = new ScenePlayback((await runExperiment(input, { lessonStep, setting })).scene, 0);
   return (key: string, millis = Number.POSITIVE_INFINITY) => {
     const instant = film.getFrame(millis);
-    const mark = layoutTimelineOrZones({
+    const layout = {
       instant,
       world: readRaftWorld(instant.objects),
       show: new Set(scenario.lesson[lessonStep].experiment.show),
       bounds: { x: 0, y: 0, width: 865, height: 340 },
       fontSize: 14,
       lang: 'en',
-      reducedMotion: false,
-    }).find((item) => item.key === key);
+    };
+    const marks = layoutElectionTimeline(layout, instant.objects.get('campaigns'));
+    const mark = marks.find((item) => item.key === key);
     return mark && mark.texts[0].text + (mark.className.includes('tone-fail') ? ' ✕' : '');
   };
 }
@@ -118,11 +119,4 @@ test('the notebook shows etcd’s own flag, and the timers’ lengths', () => {
     listShownYaml(experiment, setting).flatMap(({ lines }) => lines);
   expect(read([2, 0])).toEqual(['--election-timeout=2000', '2.1–3.9 s']);
   expect(read([0, 1])).toEqual(['--election-timeout=500', '0.5 s']);
-});
-
-test('the zones count stopped members toward the quorum, which a failure reveals', async () => {
-  const read = await play('etc-to-etcd', [2, 2]);
-  expect([read('quorum', 0), read('quorum')]).toEqual([undefined, 'quorum: 3 ✕']);
-  expect([read('running'), read('etcd/b1 value')]).toEqual(['2 of 4 up ✕', 'port=80']);
-  expect(read('answer')).toBe('timed out ✕');
 });

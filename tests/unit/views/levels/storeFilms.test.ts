@@ -49,27 +49,37 @@ function read(marks: readonly Mark[], prefix: string): string[] {
 }
 
 describe('an etcd member', () => {
+  const readRoles = (marks: readonly Mark[]) =>
+    read(
+      marks.filter(({ key }) => key.endsWith(' role')),
+      'role/',
+    );
+
   test('sees its vote but not its effect, until a second vote makes two leaders', async () => {
     const board = (await watch('be-member-vote', ['grant'])).drawBoard();
-    expect(read(board, 'role/')).toEqual(['Candidate (etcd)', 'Candidate (etcd)']);
+    expect(readRoles(board)).toEqual([
+      'You: follower (etcd)',
+      'Candidate (etcd)',
+      'Candidate (etcd)',
+    ]);
     expect(read(board, 'message/e3/e1')).toEqual(['✓ Yes (etcd)']);
-    expect(board.filter(({ key }) => /^(link\/e1|entry)/.test(key))).toEqual([]);
+    expect(board.filter(({ key }) => /^(link\/e1-e2|entry)/.test(key))).toEqual([]);
     const { end, summary } = await watch('be-member-vote', ['grant', 'grant']);
-    expect(read(end, 'role/')).toEqual(['Leader (fail)', 'Leader (fail)']);
+    expect(readRoles(end).slice(1)).toEqual(['Leader (fail)', 'Leader (fail)']);
     expect(read(end, 'message/e3')).toEqual(['✓ Yes (fail)', '✓ Yes (fail)']);
     expect(summary).toBe('two leaders');
   });
 
-  test("sees only the last entry of a candidate's log, and a key to the cells", async () => {
+  test("sees only the last entry of a candidate's log", async () => {
     const board = (await watch('be-member-log', [])).drawBoard();
-    expect(read(board, 'entry/e1')).toEqual([...Array(4).fill('? (muted)'), 'term 2 (w1)']);
+    expect(read(board, 'entry/e1')).toEqual([...Array(4).fill('? (muted)'), '2 (etcd)']);
     expect(read(board, 'entry/e2')).toEqual([]);
-    expect(read(board, 'key/')).toHaveLength(3);
+    expect(read(board, 'row/')).toEqual(['e1 T4 (etcd)', 'e2 ? (muted)', 'e3 T4 (etcd)']);
   });
 
   test.each([
-    [['grant'], 'term 3 x=1 (fail)', 'is of term 2, and its own of term 3'],
-    [['reject', 'grant', 'grant'], 'term 7 x=3 (fail)', 'Both logs end in the same term'],
+    [['grant'], 'x=1 (fail)', 'is of term 2, and its own of term 3'],
+    [['reject', 'grant', 'grant'], 'x=3 (fail)', 'Both logs end in the same term'],
   ])('is shown the write that the votes %j lost', async (moves, cell, reason) => {
     const { end, explainLastMove } = await watch('be-member-log', moves);
     expect(read(end, 'entry/').filter((text) => text.includes('fail'))).toEqual([cell]);
@@ -82,14 +92,14 @@ describe('an etcd member', () => {
     expect(read(drawBoard(), 'tally')).toEqual(['2 of 5 have it (etcd)']);
     const { end, explainLastMove } = await watch('be-member-commit', ['commit']);
     const [lost, none] = ['x=1 (fail)', 'none (muted)'];
-    expect(read(end, 'value/')).toEqual([lost, none, lost, none, none]);
+    expect(read(end, 'value/')).toEqual([lost, none, none, lost, none]);
     expect(explainLastMove()).toContain('the other 3 could elect');
   });
 
   test('that waits for too many is shown the majority that it had', async () => {
     const { end } = await watch('be-member-commit', ['wait', 'wait']);
     expect(read(end, 'tally')).toEqual(['3 of 5 have it (etcd)']);
-    expect(read(end, 'users')).toEqual(['Clients: no answer (fail)']);
+    expect(read(end, 'clients')).toEqual(['$ clients put x=1 ✕ no answer (fail)']);
   });
 
   test('that asks first meets silence, is deposed, and is elected again', async () => {
@@ -99,16 +109,23 @@ describe('an etcd member', () => {
     );
     const silence =
       shots.find(({ sentence }) => sentence.startsWith('No reply'))?.layout(wide) ?? [];
-    expect(read(silence, 'users')).toEqual(['Clients: no answer (muted)']);
+    expect(read(silence, 'clients')).toEqual(['$ clients get x ✕ no answer (ink)']);
     expect(read(silence, 'silence/')).toHaveLength(4);
-    expect(read(silence, 'member/e4')).toEqual(['e4 ? (muted)']);
+    expect(read(silence, 'role/e4')).toEqual(['Unknown (muted)']);
   });
 
   test('that answers at once is shown the newer leader and its value', async () => {
     const { end } = await watch('be-member-read', ['answer']);
     expect(end.map(({ key }) => key)).toContain('border');
-    const shown = ['role/e4', 'value/e4', 'value/e3', 'result/'].flatMap((key) => read(end, key));
-    expect(shown).toEqual(['Leader (etcd)', 'x=2 (etcd)', 'x=1 (stale)', 'x=1 (fail)']);
+    const shown = ['role/e4 role', 'value/e4', 'value/e3', 'clients'].flatMap((key) =>
+      read(end, key),
+    );
+    expect(shown).toEqual([
+      'Leader (etcd)',
+      'x=2 (etcd)',
+      'x=1 (stale)',
+      '$ clients get x x=1 is stale (fail)',
+    ]);
   });
 });
 
