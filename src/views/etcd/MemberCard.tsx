@@ -27,7 +27,7 @@ import { describeMemberRole, getMemberAppearance } from './memberDescription';
 import { getShownName } from './raftWorld';
 
 // Loaded lazily because it pulls in the layout library.
-const StatechartFigure = lazyComponent(() => import('../charts/LiveChart'));
+const StatechartFigure = lazyComponent(() => import('../../viz/statechart/Statechart'));
 
 const MAIN_FIELD_COUNT = 4;
 const ROLES_SIZE = { width: 320, height: 256 };
