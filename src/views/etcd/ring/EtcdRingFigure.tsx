@@ -41,7 +41,7 @@ export default function EtcdRingFigure(props: FigureProps) {
           layoutElectionTimeline({ ...input, fontSize, bounds: controls.rest }, campaigns),
         )
       : layoutWithOmissions(
-          (bounds) => layoutRingFigure(addZoneLayers({ ...input, bounds })),
+          (bounds) => layoutRingFigure(addZoneLayers({ ...input, bounds, minFontSize: fontSize })),
           controls.rest,
           lang,
           fontSize,
