@@ -81,6 +81,10 @@ export function layoutLeaderTerms(
     ...turns,
     ...(cuts.length > 0 ? [createLaneLabel({ id: 'row-cuts', text, label }, scale, cutLane)] : []),
     ...cuts,
-    createTimeAxis({ id: 'axis', units: TIME_UNITS[lang] }, scale, getLane(countLanes(view)).y),
+    createTimeAxis(
+      { id: 'axis', label: labels.axis, units: TIME_UNITS[lang] },
+      scale,
+      getLane(countLanes(view)).y,
+    ),
   ];
 }

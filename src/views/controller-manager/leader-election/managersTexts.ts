@@ -49,6 +49,7 @@ const en = {
   resigned: 'exited',
   disconnected: ['Disconnected', 'The network was partitioned during this time.'] as ExplainedLabel,
   noLeader: (length: string) => `no leader: ${length}`,
+  axis: 'The time since the run began.',
   leaderlessGap: 'No instance ran the controllers. Nothing was repaired meanwhile.',
   unelected: [
     'ignores the Lease',
@@ -101,6 +102,7 @@ const ko: typeof en = {
   resigned: '종료',
   disconnected: ['연결 끊김', '이 동안 네트워크가 분할돼 있었어요.'],
   noLeader: (length) => `리더 없음 ${length}`,
+  axis: '실행을 시작한 뒤 흐른 시간이에요.',
   leaderlessGap: '어느 인스턴스도 컨트롤러를 실행하지 않았어요. 그동안 복구도 없었어요.',
   noFailover: ['대기 인스턴스가 없어 장애 조치 불가', '장애 조치 불가'],
   noFailoverHint: '리더가 죽어도 그 컨트롤러를 이어받을 인스턴스가 없어요.',
