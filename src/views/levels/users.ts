@@ -6,18 +6,15 @@
 import type { Lang } from '../../i18n/text';
 import type { UsersState } from '../../scenario/levels/roles/users';
 import { area, type Point } from '../../viz/geometry';
-import { createFlowMark, createPersonMark } from '../../viz/kit/flow';
+import { createPersonMark } from '../../viz/kit/flow';
 import { createNoteMark } from '../../viz/kit/note';
-import { createTagMark, measureTag } from '../../viz/kit/tag';
 import type { Mark } from '../../viz/marks';
-import { LANE_WIDTH, sampleCurve } from '../map/layoutUsers';
 import { mapTexts } from '../map/mapTexts';
 
 export const USERS_SIZE = { width: 78, height: 60 };
 
 const TONES = { allServed: 'ok', someFail: 'fail', noneServed: 'fail', waiting: 'muted' } as const;
 const PERSON = { pitch: 22, height: 26 };
-const ENTRANCE_LENGTH = 32;
 const EXPLANATION = {
   en: 'The users send simulated requests. The real component does not see how they fare.',
   ko: '사용자는 시뮬레이션된 요청을 보내요. 실제 컴포넌트는 그 결과를 보지 못해요.',
@@ -38,28 +35,4 @@ export function layoutLevelUsers(state: UsersState, top: Point, lang: Lang): Mar
   const { width, height } = USERS_SIZE;
   const bounds = area(top.x - width / 2, top.y + PERSON.height, width, height - PERSON.height);
   return [...people, createNoteMark({ id: 'users', label, paragraphs, tone }, bounds)];
-}
-
-/** Draws the Service at `center`, its users below, and a traffic band (lane) to each of `ends`. */
-export function layoutServedUsers(
-  state: UsersState,
-  center: Point,
-  ends: readonly Point[],
-  lang: Lang,
-): Mark[] {
-  const tag = { id: 'service', text: mapTexts[lang].service, isSolid: true };
-  const { width, height } = measureTag(tag);
-  const start = { x: center.x - width / 2, y: center.y };
-  const top = { x: center.x, y: center.y + ENTRANCE_LENGTH };
-  const lanes = ends.map((end) => sampleCurve(start, end));
-  const flows = [[center, top], ...lanes].map((route) => {
-    // The ID includes the end point, so a changed lane is replaced: its path cannot be animated.
-    const id = `lane/${route.at(-1)?.y}/${route.at(-1)?.x}`;
-    return createFlowMark({ id, routes: [route], tone: TONES[state], width: LANE_WIDTH });
-  });
-  return [
-    ...flows,
-    createTagMark(tag, { x: start.x, y: center.y - height / 2 }),
-    ...layoutLevelUsers(state, top, lang),
-  ];
 }
