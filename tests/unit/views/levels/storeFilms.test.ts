@@ -171,8 +171,8 @@ describe('a replica', () => {
     const listOptions = (picks: string[]) =>
       drawBoard(wide, picks).flatMap(({ data }) => data?.move ?? []);
     expect([[], ['3'], ['2', '5']].flatMap(listOptions)).toEqual(['1', '3', '5']);
-    expect(read(drawBoard(), 'store/copy')).toEqual([...Array(4).fill('? (muted)'), 'x=1 (etcd)']);
-    const [old, latest] = ['x=1 (stale)', 'x=2 (etcd)'];
+    expect(read(drawBoard(), 'store/copy')).toEqual([...Array(4).fill('? (muted)'), 'x=1 (muted)']);
+    const [old, latest] = ['x=1 (stale)', 'x=2 (muted)'];
     const { end } = await watch('be-replica-quorum', ['3']);
     expect(read(end, 'store/copy')).toEqual([old, old, latest, latest, old]);
     const listNames = (marks: readonly Mark[], set: string) =>
