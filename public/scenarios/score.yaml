@@ -33,35 +33,39 @@ objects:
     spec:
       nodeName: node-1
       containers:
-        - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 4, memory: 8Gi } } }
+        - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 3, memory: 6Gi } } }
 timeline:
   - at: 8s
     name: first
     do: apply
     objects:
-      - &model
-        apiVersion: v1
+      - apiVersion: v1
         kind: Pod
-        metadata: { name: model, annotations: { orrery/target-node: node-1 } }
-        spec:
+        metadata: &model { name: model, annotations: { orrery/target-node: node-1 } }
+        spec: &first-model
           containers:
             - name: app
               image: example.com/model:1
               resources: { requests: { cpu: 1, memory: 2Gi } }
+  - { at: 12s, name: delete, do: delete, object: pod/model }
   # The setting that wins the experiment.
-  - { at: 11s, do: reconfigure, weights: { NodeResourcesFit: 5 }, strategy: MostAllocated }
-  - { at: 17s, name: delete, do: delete, object: pod/model }
-  - { at: 20s, name: second, do: apply, objects: [*model] }
-  - at: 24s
-    name: third
+  - at: 15s
+    name: second
     do: apply
     objects:
       - apiVersion: v1
         kind: Pod
-        metadata: { name: batch }
+        metadata: *model
         spec:
           containers:
-            - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1, memory: 2Gi } } }
+            - name: app
+              image: example.com/model:2
+              resources: { requests: { cpu: 2500m, memory: 5Gi } }
+  - { at: 17s, do: reconfigure, weights: { NodeResourcesFit: 3 }, strategy: MostAllocated }
+  - at: 24s
+    name: third
+    do: apply
+    objects: [{ apiVersion: v1, kind: Pod, metadata: { name: batch }, spec: *first-model }]
   - at: 27s
     name: fourth
     do: apply
@@ -78,16 +82,20 @@ moments:
   bound: { when: { event: { type: bound }, after: first } }
   weighed: { when: { event: { type: scheduled }, after: second } }
   placed: { when: { event: { type: bound }, after: second } }
+  small: { when: { path: objects.pods.default/batch.kind, equals: Pod } }
+  reweighed: { when: { event: { type: scheduled }, after: third } }
   packed: { when: { event: { type: bound }, after: third } }
   large: { when: { path: objects.pods.default/report.kind, equals: Pod } }
   filtered: { when: { event: { type: scheduled }, after: fourth } }
   spilled: { when: { event: { type: bound }, after: fourth } }
 poster: { moment: bound }
 expect:
-  - { at: { moment: scored }, path: scores.default/model.node-1.deciding, equals: 37 }
+  - { at: { moment: scored }, path: scores.default/model.node-1.deciding, equals: 50 }
   - { at: { moment: scored }, path: scores.default/model.node-2.deciding, equals: 166 }
-  - { at: { moment: weighed }, path: scores.default/model.node-1.deciding, equals: 310 }
-  - { at: { moment: weighed }, path: scores.default/model.node-2.deciding, equals: 265 }
+  - { at: { moment: weighed }, path: scores.default/model.node-1.deciding, equals: 31 }
+  - { at: { moment: weighed }, path: scores.default/model.node-2.deciding, equals: 16 }
+  - { at: { moment: reweighed }, path: scores.default/batch.node-1.deciding, equals: 243 }
+  - { at: { moment: reweighed }, path: scores.default/batch.node-2.deciding, equals: 199 }
   - { path: objects.pods.default/batch.spec.nodeName, equals: node-1 }
   - { path: objects.pods.default/report.spec.nodeName, equals: node-2 }
   - { path: kubectl.failed, equals: 0 }
@@ -123,139 +131,164 @@ lesson:
       - command: kubectl get pods -o wide
         columns: [NAME, NODE]
         mark: [model]
-  - id: tip-the-sum
+  - id: move-the-points
     notes:
-      en: "If students are stuck, ask: which node is fuller, as a share of its own size?"
-      ko: 학생들이 막히면 이렇게 물어보세요. 노드 크기에 대한 비율로 보면 어느 노드가 더 차 있을까요?
+      en: "If students are stuck, ask: which plugin reads the image, and which the request? On which node is a CPU a larger share?"
+      ko: 학생들이 막히면 이렇게 물어보세요. 이미지와 요청량은 각각 어느 플러그인이 볼까요? CPU 1개가 더 큰 비율을 차지하는 노드는 어디일까요?
     experiment:
       question:
-        en: "The resource score favors emptier nodes (`LeastAllocated`) or fuller ones. Set its strategy and weight to send `model` to `node-1`."
-        ko: "리소스 점수는 빈 노드 우선(`LeastAllocated`) 또는 찬 노드 우선이에요. 전략과 가중치를 바꿔 `model` 파드를 `node-1`로 보내 보세요."
+        en: "You write the next `model` pod. Choose its request and its image, and watch which points move. Can you send it to `node-1`?"
+        ko: "다음 `model` 파드는 직접 작성해요. 요청량과 이미지를 바꾸면 어느 점수가 움직이는지 보면서 `node-1`로 보내 보세요."
       goals:
         - text: { en: "`model` on `node-1`", ko: "`model` 파드를 `node-1`에 배치" }
           if: &on-large { path: objects.pods.default/model.spec.nodeName, equals: node-1 }
       controls:
-        - name: resources
-          label: NodeResourcesFit weight
-          on: scheduler
-          values: [1, 3, 5, 10]
-          start: 1
-        - name: strategy
-          label: scoringStrategy
-          on: scheduler
+        - name: request
+          label: { en: CPU request, ko: CPU 요청량 }
+          on: pod/default/model
           values:
-            - { name: least, label: LeastAllocated, value: LeastAllocated }
-            - { name: most, label: MostAllocated, value: MostAllocated }
-          start: least
-      showMe: { tempting: { resources: 10 }, right: { resources: 5, strategy: most } }
+            - { name: 500m, label: "0.5", value: { cpu: 500m, memory: 1Gi } }
+            - { name: 1000m, label: "1", value: { cpu: 1, memory: 2Gi } }
+            - { name: 2500m, label: "2.5", value: { cpu: 2500m, memory: 5Gi } }
+          start: 1000m
+        - name: image
+          label: { en: Image, ko: 이미지 }
+          on: pod/default/model
+          values:
+            - { name: old, label: "model:1", value: "example.com/model:1" }
+            - { name: new, label: "model:2", value: "example.com/model:2" }
+          start: old
+      showMe: { tempting: { request: 2500m }, right: { request: 2500m, image: new } }
       newCase:
-        name: web
-        usual: { cpu: 4, memory: 8Gi }
-        changed: { cpu: 1, memory: 2Gi }
+        name: small
+        usual: { cpu: 3, memory: 6Gi }
+        changed: { cpu: 5, memory: 10Gi }
         question:
-          en: "`web` shrinks to one CPU, and `node-2` is still empty. Where does `model` go?"
-          ko: "`web` 파드가 CPU 1개로 줄었고 `node-2`는 여전히 비어 있어요. `model` 파드는 어디로 갈까요?"
+          en: "`node-2` grows to five CPUs, as many as `node-1` has free. Where does `model` go?"
+          ko: "`node-2`의 CPU가 5개로 늘어 `node-1`의 남은 CPU와 같아졌어요. `model` 파드는 어디로 갈까요?"
       yaml:
-        - title: plugins.score.enabled
-          path: cluster.scheduler.profiles.0.plugins.score.enabled
-        - title: { en: NodeResourcesFit args, ko: NodeResourcesFit 설정 }
-          path: cluster.scheduler.profiles.0.pluginConfig.0.args
+        - title: { en: Container of model, ko: model 파드의 컨테이너 }
+          path: timeline.create.objects.0.spec.containers.0
+          fields: [image, resources]
       cluster:
-        scheduler:
-          profiles:
-            - schedulerName: default-scheduler
-              plugins:
-                score:
-                  enabled:
-                    - { name: NodeResourcesFit, weight: "${resources}" }
-                    - { name: ImageLocality, weight: 1 }
-              pluginConfig:
-                - name: NodeResourcesFit
-                  args: { scoringStrategy: { type: "${strategy}" } }
-      objects:
-        - apiVersion: v1
-          kind: Pod
-          metadata: { name: web }
-          spec:
-            nodeName: node-1
-            containers:
-              - { name: app, image: "nginx:1.27", resources: { requests: "${web}" } }
+        nodes:
+          - { name: node-1, cpu: 8, memory: 16Gi, images: ["nginx:1.27"] }
+          - name: node-2
+            cpu: "${small.cpu}"
+            memory: "${small.memory}"
+            labels: { shutdown: planned }
+            images: ["example.com/model:1"]
       timeline:
-        - { at: 5s, do: apply, objects: [*model] }
+        - at: 5s
+          name: create
+          do: apply
+          objects:
+            - apiVersion: v1
+              kind: Pod
+              metadata: *model
+              spec:
+                containers:
+                  - { name: app, image: "${image}", resources: { requests: "${request}" } }
       moments:
         scored: { when: { event: { type: scheduled, where: { pod: default/model } } } }
-      # The first picture has the weights and the image scores, but no binding.
+      # The first picture has the image scores, but no binding.
       from: scored
       until: 7500ms
       lasts: 1600ms
       wait: 400ms
       show: [nodes, pods, waiting, labels, terms, room, image, weights, controls]
       facts:
-        one: { path: scores.default/model.node-1.deciding, at: scored }
-        two: { path: scores.default/model.node-2.deciding, at: scored }
+        one: { path: scores.default/model.node-1.NodeResourcesFit, at: scored }
+        two: { path: scores.default/model.node-2.NodeResourcesFit, at: scored }
       outcomes:
         - if:
             all:
               - *on-large
-              - &leads {
-                  path: scores.default/model.node-1.leads.*,
-                  equals: NodeResourcesFit,
-                  at: scored,
-                }
+              - &roomier-large
+                path: scores.default/model.node-1.leads.*
+                equals: NodeResourcesFit
+                at: scored
+              - &no-image { path: &image scores.default/model.node-2.ImageLocality, equals: 0, at: scored }
           text:
-            en: "For its size, `node-1` is fuller, so `MostAllocated` favors it. The weight makes that beat the image, {one} to {two}."
-            ko: "비율로 보면 `node-1`이 더 차 있어서 `MostAllocated`에서 앞서요. 가중치를 곱하니 합계도 {one}점 대 {two}점으로 이겨요."
+            en: "No node has this image, so resources decide. The pod would almost fill `node-2`, so `node-1` wins, {one} to {two}."
+            ko: "이 이미지를 가진 노드가 없어서 리소스 점수로 정해져요. `node-2`는 거의 꽉 차게 되니 `node-1`이 {one}점 대 {two}점으로 이겨요."
           short: { en: node-1 wins, ko: node-1 선택 }
           guess: { en: To node-1, ko: node-1 }
         - if:
             all:
               - &on-small { path: objects.pods.default/model.spec.nodeName, equals: node-2 }
-              - *leads
+              - *roomier-large
+              - &has-image { path: *image, atLeast: 1, at: scored }
           text:
-            en: "`MostAllocated` favors the fuller `node-1`, but by too little. With the image, `node-2` wins, {two} to {one}."
-            ko: "`MostAllocated`에서는 더 찬 `node-1`이 앞서요. 하지만 이미지 점수를 더하면 {two}점 대 {one}점으로 `node-2`가 이겨요."
-          short: { en: lead too small, ko: 점수 차 부족 }
-          guess: { en: "To node-2, only for its image", ko: "node-2, 이미지 점수 덕분에" }
+            en: "Now `node-1` leads in resources, {one} to {two}. But `node-2` has the image, and those points outweigh the lead."
+            ko: "리소스 점수는 이제 `node-1`이 {one}점 대 {two}점으로 앞서요. 하지만 `node-2`가 받는 이미지 점수가 그 차이보다 커요."
+          short: { en: lost on image, ko: 이미지에서 짐 }
         - if:
             all:
               - *on-small
-              - { path: scores.default/model.node-2.leads.*, equals: NodeResourcesFit, at: scored }
+              - &roomier-small
+                path: scores.default/model.node-2.leads.*
+                equals: NodeResourcesFit
+                at: scored
+              - *no-image
           text:
-            en: "`LeastAllocated` scores a node’s free share, not its free CPUs. `node-2` leads, and more weight only widens its lead."
-            ko: "`LeastAllocated`는 남는 CPU의 개수가 아니라 비율을 봐요. 작은 `node-2`가 앞서 있어서 가중치를 올릴수록 차이만 벌어져요."
+            en: "The image points are gone. But this small pod leaves a larger share of `node-2` free, so that node wins, {two} to {one}."
+            ko: "이미지 점수는 사라졌어요. 하지만 작은 파드를 넣고 남는 비율은 `node-2`가 더 커서 {two}점 대 {one}점으로 이겨요."
           newCaseText:
-            en: "The share includes the new pod. `model` alone fills a third of `node-2`, but with `web` only a quarter of `node-1`."
-            ko: "비율은 새 파드까지 넣고 계산해요. `node-2`는 `model` 파드만으로 3분의 1이 차고, `node-1`은 `web` 파드와 합쳐도 4분의 1이에요."
-          short: { en: node-2 leads, ko: node-2가 앞섬 }
-          guess: { en: "To node-2, which leads in both scores", ko: "node-2, 두 점수 모두 앞서서" }
+            en: "Both nodes would keep the same free CPUs. That is a larger share of the smaller `node-2`, which wins, {two} to {one}."
+            ko: "남는 CPU의 개수는 같아요. 하지만 비율로는 작은 `node-2`가 더 많이 남아서 {two}점 대 {one}점으로 이겨요."
+          short: { en: lost on share, ko: 비율에서 짐 }
+          guess: { en: To node-2, ko: node-2 }
+        - if: { all: [*on-small, *roomier-small, *has-image] }
+          text:
+            en: "`node-2` leads in both scores: it has the image, and a larger share of it stays free."
+            ko: "`node-2`가 두 점수 모두 앞서요. 이미지도 갖고 있고, 파드를 넣고 남는 비율도 더 커요."
+          short: { en: lost on both, ko: 둘 다 짐 }
+        - if: { all: [*no-image, { path: scores.default/model.node-1.deciding, equals: 0, at: scored }] }
+          text:
+            en: The totals are equal, so the scheduler picks a node at random.
+            ko: 합계가 같아서 스케줄러가 무작위로 골라요.
+          short: { en: a tie, ko: 동점 }
+          guess: { en: "Either: it is a tie", ko: 동점이라 무작위 }
       rule:
-        en: "A strategy scores shares of a node, with the new pod included. A weight widens the gap between the nodes in that score."
-        ko: "전략은 새 파드를 넣었을 때의 비율로 점수를 매겨요. 가중치는 노드 사이의 그 점수 차이를 키워요."
-  - id: new-pods-only
+        en: "The image moves `ImageLocality`. The request moves `NodeResourcesFit`, which scores the share left free (`LeastAllocated`), not the number of CPUs."
+        ko: "이미지는 `ImageLocality` 점수를 움직여요. 요청량은 `NodeResourcesFit` 점수를 움직이는데, 남는 CPU의 개수가 아니라 비율을 봐요(`LeastAllocated`)."
+  - id: scored-once
     gesture:
       do: delete
       things: [pod/default/model]
       say:
-        en: "Your setting moves no running pod, so the first `model` is still on `node-2`. Delete it."
-        ko: "설정을 바꿔도 이미 실행 중이던 `model` 파드는 `node-2`에 그대로 있어요. 삭제해 보세요."
+        en: "A pod is scored only once, so the first `model` is still on `node-2`. Delete it."
+        ko: "스코어링은 배치할 때만 하므로 첫 `model` 파드는 `node-2`에 그대로 있어요. 삭제해 보세요."
     from: { moment: delete }
     through: [{ moment: weighed }]
     stop: { moment: placed }
     shows: pod/default/model
     lasts: 3600ms
     clauses:
-      - en: "With `MostAllocated` and weight five in the `KubeSchedulerConfiguration`, the new `model` goes to `node-1`."
-        ko: "`KubeSchedulerConfiguration`에 적은 `MostAllocated`와 가중치 5배 덕분에 새 `model` 파드는 `node-1`로 가요."
+      - en: "Your larger `model`, with the new image, goes to `node-1`. But you cannot rewrite everyone’s pods."
+        ko: "요청량을 늘리고 새 이미지를 쓴 `model` 파드는 `node-1`로 가요. 하지만 다른 사람의 파드까지 바꿀 수는 없어요."
         when: { moment: placed }
-  - id: large-pod
-    from: { moment: third }
-    through: [{ moment: packed }]
+  - id: strategy-and-weight
+    from: { moment: small }
+    through: [{ moment: reweighed }]
+    stop: { moment: packed }
+    shows: pod/default/batch
+    lasts: 3600ms
+    clauses:
+      - en: "In the `KubeSchedulerConfiguration`, you favor fuller nodes (`MostAllocated`), with weight three."
+        ko: "`KubeSchedulerConfiguration`에서 더 찬 노드를 우선하고(`MostAllocated`) 가중치를 3배로 올려요."
+      - en: "For `batch`, that beats the image."
+        ko: "`batch` 파드는 이미지가 없는 노드로 가요."
+        when: { moment: packed }
+  - id: report-arrives
+    from: { moment: fourth }
     stop: { moment: large }
     show: [nodes, pods, waiting, labels, free, terms, room, image, weights]
     shows: pod/default/report
     clauses:
-      - en: "`batch` follows it there. Next comes `report`."
-        ko: "`batch` 파드도 같은 노드로 가요. 다음은 `report` 파드예요."
+      - en: "The scheduler still favors fuller nodes. Next comes `report`."
+        ko: "여전히 더 찬 노드가 우선이에요. 다음은 `report` 파드예요."
         when: { moment: large }
     ask:
       kind: entity
@@ -273,7 +306,7 @@ lesson:
         ko: "`report` 파드는 `node-1`에 들어가지 않아요. 가중치는 필터를 이기지 못해요. `node-2`를 비워 두려면 통제(cordon)해요."
         when: { moment: spilled }
 summary:
-  picture: new-pods-only
+  picture: scored-once
   takeaway:
     en: The scheduler multiplies each plugin’s score by its weight and adds the results. The feasible node with the highest total gets the pod.
     ko: 스케줄러는 플러그인별 점수에 가중치를 곱해서 더해요. 필터를 통과한 노드 중 합계가 가장 높은 노드에 파드가 배치돼요.

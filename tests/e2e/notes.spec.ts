@@ -114,8 +114,8 @@ test('Show me compares two runs, to their ends and without their goals', async (
 
 test('a figure shows the notes’ own captions, at rest and for another value', async ({ page }) => {
   await openNotes(page, '/filtering?lang=en');
-  await expect(page.locator('#filtering .notes-caption')).toContainText('The new node has enough');
-  await getChoice(page, 'filtering', 'disk/1').click();
+  await expect(page.locator('#filtering .notes-caption')).toContainText('has CPUs to spare');
+  await getChoice(page, 'filtering', 'resource/2').click();
   await expect(getOutcome(page, 'filtering')).toContainText('It is feasible');
 });
 

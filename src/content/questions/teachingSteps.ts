@@ -47,7 +47,8 @@ export const TEACHING_STEPS: Readonly<Record<string, readonly string[]>> = {
   'requests-limits/serve-everyone': ['limits/*'],
   'requests-limits/limit-not-counted': ['lesson-requests-limits/*'],
 
-  'score/tip-the-sum': ['winner/*Allocated/0/*'],
+  'score/move-the-points': ['winner/*/LeastAllocated/0/*'],
+  'score/strategy-and-weight': ['winner/*/MostAllocated/0/*'],
   'affinity/preferred-affinity': ['winner/*'],
   'affinity/required-waits': ['placement/* node affinity/new'],
   'affinity/ignored-during-execution': ['placement/* node affinity/old'],
@@ -74,10 +75,9 @@ export const TEACHING_STEPS: Readonly<Record<string, readonly string[]>> = {
   'node-dies/not-ready': ['node-loss/*/20'],
   'node-dies/two-outages': ['node-loss/Deployment/*', 'node-loss/*/60/80'],
   'node-dies/not-replaced': ['node-loss/StatefulSet/*'],
-  'cloud/finish-the-node': ['new-node/*'],
-  'cloud/machine-stopped': ['lesson-cloud/*/10'],
-  'cloud/node-not-ready': ['lesson-cloud/stop/90'],
-  'cloud/node-deleted': ['lesson-cloud/*'],
+  'cloud/retire-the-machine': ['lesson-cloud/*'],
+  'cloud/node-skipped': ['new-node/0/0', 'new-node/1/*'],
+  'cloud/taint-restored': ['new-node/*'],
   'cloud-load-balancers/csi-driver': ['cloud/LoadBalancer/LoadBalancer/1'],
   'cloud-load-balancers/service-created': ['cloud/LoadBalancer/LoadBalancer/0'],
 

@@ -13,7 +13,7 @@ metadata:
   level: 2
   minutes: 5
 seed: 42
-until: 110s
+until: 100s
 rate: 4
 cluster:
   etcd: { members: 1 }
@@ -27,37 +27,37 @@ cluster:
 timeline:
   - &start-1 { at: 3s, do: machine, target: node-1, to: start }
   # The experiment, with its winning setting.
-  - &crash { at: 9s, do: crash, target: cloud-controller-manager }
-  - &start-2 { at: 9100ms, do: machine, target: node-2, to: start }
-  - at: 14100ms
+  - { at: 10s, name: delete, do: machine, target: node-1, to: delete }
+  - { at: 72s, name: crash, do: crash, target: cloud-controller-manager }
+  - { at: 73s, do: machine, target: node-2, to: start }
+  - at: 78s
     do: apply
     objects:
-      - &db
-        apiVersion: v1
+      - apiVersion: v1
         kind: Pod
         metadata: { name: db }
         spec:
           nodeSelector: { topology.kubernetes.io/zone: b }
           containers: [{ name: app, image: "redis:7" }]
-  - { at: 16s, do: restart, target: cloud-controller-manager }
-  - { at: 25s, name: stop, do: machine, target: node-1, to: stop }
-  - { at: 92s, name: delete, do: machine, target: node-1, to: delete }
+  - at: 81s
+    name: untaint
+    do: kubectl
+    command: kubectl taint node node-2 node.cloudprovider.kubernetes.io/uninitialized-
+  - { at: 82s, name: restart, do: restart, target: cloud-controller-manager }
+  - at: 90s
+    name: retaint
+    do: kubectl
+    command: kubectl taint node node-2 node.cloudprovider.kubernetes.io/uninitialized=true:NoSchedule
 moments:
   joined: { when: { path: objects.nodes.node-1.metadata.name, equals: node-1 } }
   filled: { when: { path: objects.nodes.node-1.spec.providerID, exists: true } }
-  silent:
-    when: { path: &ready objects.nodes.node-1.status.conditions.Ready.status, equals: Unknown }
-  noticed: { when: { event: { type: nodeSilent } } }
-  found:
-    when:
-      event: &exists { type: CloudReply, where: { call: InstanceExists, about: node-1 } }
-      after: silent
-  missing: { when: { event: *exists, after: delete } }
-  removed: { when: { path: objects.nodes.node-1, exists: false, after: delete } }
-poster: 24s
+  replaced: { when: { path: objects.nodes.node-2.metadata.name, equals: node-2 } }
+  repaired: { when: { path: &id objects.nodes.node-2.spec.providerID, exists: true } }
+poster: 9s
 expect:
-  - { at: 35s, path: *ready, equals: "True" }
-  - { at: 91s, path: *ready, equals: Unknown }
+  - { at: 20s, path: &ready objects.nodes.node-1.status.conditions.Ready.status, equals: "True" }
+  - { at: 71s, path: &node objects.nodes.node-1, exists: false }
+  - { at: 89s, path: *id, exists: false }
   - { path: events.reasons.DeletingNode.count, equals: 1 }
   - { path: pods.nodes.node-2.running, equals: 1 }
 figure: cloud
@@ -92,224 +92,163 @@ lesson:
         when: { moment: filled }
     real:
       - { object: node/node-1, fields: [spec.providerID, status.addresses], mark: [providerID] }
-  - id: finish-the-node
+  - id: retire-the-machine
     notes:
-      en: "If students are stuck, ask: how does the manager tell a new Node from a finished one?"
-      ko: 학생들이 막히면 이렇게 물어보세요. 매니저는 새 노드와 초기화가 끝난 노드를 무엇으로 구별할까요?
+      en: "If students are stuck, ask: the provider sends no notification, so what makes the manager ask? The controller that asks is `cloud-node-lifecycle`. It adds the taint `node.cloudprovider.kubernetes.io/shutdown`, while `unreachable` comes from kube-controller-manager. Some providers report a stopped machine as missing, and its Node is then deleted too."
+      ko: "학생들이 막히면 이렇게 물어보세요. 공급자가 알려 주지 않는데 매니저는 언제 물어볼까요? 묻는 일은 별도의 컨트롤러인 `cloud-node-lifecycle`이 맡아요. 이 컨트롤러는 `node.cloudprovider.kubernetes.io/shutdown` 테인트를 붙이고, `unreachable` 테인트는 kube-controller-manager가 붙여요. 중지된 머신을 없다고 답하는 공급자에서는 그 노드도 삭제돼요."
     experiment:
       question:
-        en: "`node-2` joins, but its taint stays, and the pod `db` waits for zone b. Get the Node’s blanks filled in, so that the pod runs."
-        ko: "`node-2` 노드는 합류했는데 테인트가 그대로예요. 노드의 빈칸을 채워서, 영역 b를 기다리는 `db` 파드를 띄워 보세요."
+        en: "You no longer need `node-1`. Change only its machine, and get the manager to delete the Node."
+        ko: "`node-1` 노드가 더는 필요 없어요. 머신만 건드려서 매니저가 노드 오브젝트를 삭제하게 해 보세요."
       goals:
-        - text: { en: "`db` runs in zone b", ko: "영역 b에서 `db` 실행" }
-          if: &db-runs { path: pods.nodes.node-2.running, equals: 1 }
-        - text: { en: The Node has the ID, ko: 머신 ID 채우기 }
-          if: &has-id { path: &id objects.nodes.node-2.spec.providerID, exists: true }
+        - text: { en: The Node is deleted, ko: 노드 오브젝트 삭제 }
+          if: &gone { path: *node, exists: false }
       controls:
-        - name: node
-          label: { en: Edit the Node, ko: 노드 수정 }
-          on: kubelet/node-2
+        - name: machine
+          label: { en: The machine is, ko: 머신 }
+          on: kubelet/node-1
           values:
-            - { name: leave, label: { en: "no", ko: 안 함 }, value: {} }
-            - name: untaint
-              label: { en: untaint, ko: 테인트 떼기 }
+            - name: stopped
+              label: { en: stopped, ko: 중지 }
               value:
-                untaint: &untaint
-                  at: 15s
-                  name: untaint
-                  do: kubectl
-                  command: &untaint-command kubectl taint node node-2 node.cloudprovider.kubernetes.io/uninitialized-
-                commands: *untaint-command
-            - name: label
-              label: { en: untaint + zone, ko: 떼고 영역 적기 }
+                action: { at: 12s, name: change, do: machine, target: node-1, to: stop }
+                command: gcloud compute instances stop node-1
+            - name: unreachable
+              label: { en: unreachable, ko: 연결 끊기 }
               value:
-                untaint: *untaint
-                label:
-                  at: 15200ms
-                  name: label
-                  do: kubectl
-                  command: kubectl label node node-2 topology.kubernetes.io/zone=b
-                commands: |-
-                  kubectl taint node node-2 node.cloudprovider.kubernetes.io/uninitialized-
-                  kubectl label node node-2 topology.kubernetes.io/zone=b
-          start: leave
-        - name: restart
-          label: { en: Then restart, ko: 그다음 재시작 }
-          on: kubelet/node-2
+                action: { at: 12s, name: change, do: isolate, target: node-1 }
+                command: ssh node-1 sudo ip link set eth0 down
+            - name: deleted
+              label: { en: deleted, ko: 삭제 }
+              value:
+                action: { at: 12s, name: change, do: machine, target: node-1, to: delete }
+                command: gcloud compute instances delete node-1
+          start: stopped
+        - name: wait
+          label: { en: Check after, ko: 확인 시점 }
+          on: kubelet/node-1
           values:
-            - { name: nothing, label: { en: nothing, ko: 안 함 }, value: {} }
-            - name: machine
-              label: { en: machine, ko: 머신 }
-              value:
-                stop: { at: 15500ms, do: machine, target: node-2, to: stop }
-                start: { at: 16s, name: restart, do: machine, target: node-2, to: start }
-                command: ssh node-2 sudo reboot
-            - name: manager
-              label: { en: manager, ko: 매니저 }
-              value:
-                start: { at: 16s, name: restart, do: restart, target: cloud-controller-manager }
-                command: kubectl rollout restart daemonset cloud-controller-manager -n kube-system
-          start: nothing
+            - name: 10s
+              label: { en: 10 s, ko: 10초 뒤 }
+              value: { at: 22s, command: sleep 10; kubectl get nodes }
+            - name: 90s
+              label: { en: 90 s, ko: 90초 뒤 }
+              value: { at: 102s, command: sleep 90; kubectl get nodes }
+          start: 10s
       showMe:
-        tempting: { node: label, restart: nothing }
-        right: { node: leave, restart: manager }
+        tempting: { machine: stopped, wait: 90s }
+        right: { machine: deleted, wait: 90s }
       newCase:
         name: provider
         usual: null
         changed: { at: 13s, do: cloud, outage: true }
         question:
-          en: The provider’s API is down too. What does the restarted manager do with the Node?
-          ko: 공급자의 API에도 장애가 났어요. 재시작한 매니저는 이 노드를 어떻게 할까요?
+          en: The provider’s API goes down right after the deletion. What becomes of the Node?
+          ko: 머신을 삭제한 직후 공급자의 API에 장애가 났어요. 노드 오브젝트는 어떻게 될까요?
       yaml:
-        - { title: { en: Edit the Node, ko: 노드 수정 }, path: controls.node.commands }
-        - { title: { en: Restart, ko: 재시작 }, path: controls.restart.command }
+        - title: { en: "The machine, on Google Cloud", ko: 머신 (Google Cloud의 경우) }
+          path: controls.machine.command
+        - { title: { en: The Node, ko: 노드 오브젝트 }, path: controls.wait.command }
       timeline:
         - *start-1
-        - *crash
-        - *start-2
+        - "${machine.action}"
         - "${provider}"
-        # The first picture has the pod, but no decision.
-        - { at: 14s, do: pause, target: scheduler }
-        - { at: 14100ms, name: create, do: apply, objects: [*db] }
-        - "${node.untaint}"
-        - "${node.label}"
-        - "${restart.stop}"
-        - "${restart.start}"
-        - { at: 19s, do: resume, target: scheduler }
+        - { at: "${wait.at}", name: look, do: kubectl, command: kubectl get nodes }
       moments:
-        asked:
-          { when: { event: { type: CloudCall, where: { call: InstanceMetadata } }, after: create } }
-        kubelet-stopped:
-          when: { object: { entity: kubelet/node-2, path: status, equals: stopped }, after: create }
-        manager-up:
-          when:
-            object: { entity: cloud/cloud-controller-manager, path: status, equals: running }
-            after: create
-      from: 14900ms
-      through: [15400ms, 15900ms, { moment: asked }, 18900ms]
-      until: 23s
-      wait: 600ms
-      show: [machines, nodeObjects, controls]
+        silent: { when: { path: *ready, equals: Unknown } }
+        answered:
+          when: { event: { type: CloudReply, where: { call: InstanceExists } }, after: silent }
+      from: 11900ms
+      through: [{ moment: change, plus: 500ms }, { moment: silent }, { moment: answered }]
+      stop: { moment: look }
+      until: 103s
+      wait: 1s
+      show: [machines, nodeObjects, call, controls]
       outcomes:
-        - if: { all: [*db-runs, *has-id] }
+        - if: *gone
           text:
-            en: "The manager was down. Once it ran, it found the taint, filled in the Node, and removed the taint itself."
-            ko: "매니저가 꺼져 있었어요. 다시 켜지자 테인트를 보고 빈칸을 채운 뒤, 테인트도 직접 뗐어요."
-          short: { en: filled in, ko: 채워짐 }
-          guess: { en: Fills in its blanks, ko: 빈칸을 채워요 }
-        - if: { all: [*db-runs, &no-id { path: *id, exists: false }] }
+            en: "Once the Node was `NotReady`, the manager asked the provider. There is no such machine, so it deleted the Node."
+            ko: "노드가 `NotReady` 상태가 되자 매니저가 공급자에게 물어봤어요. 그런 머신이 없다는 답을 받고 노드를 삭제했어요."
+          short: { en: Node deleted, ko: 노드 삭제 }
+          guess: { en: It is deleted, ko: 삭제돼요 }
+        - if: { path: *ready, equals: "True" }
           text:
-            en: "`db` runs, because the scheduler trusts your label. But without the taint, the manager will never fill in the ID."
-            ko: "스케줄러는 직접 적은 영역을 믿고 `db` 파드를 배치해요. 하지만 테인트가 없으니 매니저는 앞으로도 ID를 채우지 않아요."
-          short: { en: no ID, ko: ID 없음 }
+            en: "The heartbeats have stopped, but the Node still says `Ready`. The manager never asks whether a ready Node’s machine exists."
+            ko: "하트비트는 끊겼지만 노드는 아직 `Ready` 상태예요. 매니저는 준비된 노드의 머신이 있는지는 묻지 않아요."
+          short: { en: still Ready, ko: 아직 Ready }
+          guess: { en: It stays Ready, ko: Ready로 남아요 }
         - if:
             all:
-              - *no-id
-              - &no-taint { path: objects.nodes.node-2.spec.taints.0, exists: false }
-              - { moment: manager-up }
+              - &not-ready { path: *ready, equals: Unknown }
+              - path: objects.nodes.node-1.spec.taints.*.key
+                equals: node.cloudprovider.kubernetes.io/shutdown
           text:
-            en: "The manager runs again, but treats a Node without the taint as finished. `db` still finds no zone b."
-            ko: "매니저는 돌아왔지만 테인트가 없는 노드는 끝난 줄 알고 건너뛰어요. `db` 파드는 여전히 영역 b를 찾지 못해요."
-          short: { en: Node skipped, ko: 노드를 건너뜀 }
-        - if: { all: [*no-id, *no-taint] }
+            en: "A stopped machine still exists, and may start again. The manager keeps the Node, and adds the taint `shutdown`."
+            ko: "중지한 머신은 사라진 것이 아니라서 다시 켤 수 있어요. 매니저는 노드를 남겨 두고 `shutdown` 테인트만 붙여요."
+          short: { en: shutdown taint, ko: shutdown 테인트 }
+          guess: { en: It gets the shutdown taint, ko: shutdown 테인트가 붙어요 }
+        - if: { all: [*not-ready, { path: cloud.machines.node-1.state, equals: running }] }
           text:
-            en: "The taint is gone, but the blanks remain. The scheduler reads only the Node, so `db` finds no zone b."
-            ko: "테인트를 떼도 빈칸은 그대로예요. 스케줄러는 노드 오브젝트만 보니까 `db` 파드는 영역 b를 찾지 못해요."
-          short: { en: no zone, ko: 영역 없음 }
-          guess: { en: Only removes the taint, ko: 테인트만 떼요 }
-        - if: { all: [*no-id, { moment: kubelet-stopped }] }
+            en: "The Node is `NotReady`, but the provider says that its machine exists. The manager leaves the Node as it is."
+            ko: "노드는 `NotReady` 상태지만 공급자는 머신이 있다고 답해요. 매니저는 노드를 그대로 둬요."
+          short: { en: machine exists, ko: 머신 있음 }
+        - if: { all: [*not-ready, { path: cloud.machines.node-1.state, equals: deleted }] }
           text:
-            en: "The restarted kubelet keeps its Node as it is. A kubelet does not ask the provider for the zone."
-            ko: "다시 켜진 kubelet은 있던 노드를 그대로 써요. 공급자에게 영역을 묻는 일은 kubelet이 하지 않아요."
-          short: { en: same Node, ko: 노드 그대로 }
-        - if: *no-id
-          text:
-            en: "The taint stays until the manager gets the provider’s answer. So `db` is `Pending`."
-            ko: "매니저가 공급자의 답을 받기 전에는 테인트가 남아요. 그래서 `db` 파드는 `Pending` 상태예요."
-          short: { en: still tainted, ko: 테인트 남음 }
-          guess: { en: Leaves it tainted, ko: 테인트를 그대로 둬요 }
-          newCaseText:
-            en: "Only the provider knows the zone and the ID. Without its answer, the manager leaves the taint and tries again, so `db` keeps waiting."
-            ko: "영역과 ID는 공급자만 알아요. 답을 못 받은 매니저는 테인트를 남겨 둔 채 다시 시도하고, `db` 파드는 계속 기다려요."
+            en: "An error does not say that the machine is gone. The manager keeps the `NotReady` Node, and asks again."
+            ko: "오류는 머신이 없다는 답이 아니에요. 매니저는 `NotReady` 상태인 노드를 남겨 두고 다시 물어봐요."
+          short: { en: no answer, ko: 답 없음 }
+          guess: { en: It is only NotReady, ko: NotReady만 돼요 }
       rule:
-        en: The taint is the manager’s to-do mark. Leave it, and repair whatever keeps the manager from copying the provider’s answer.
-        ko: 이 테인트는 매니저에게 남긴 ‘할 일’ 표시예요. 직접 떼지 말고, 매니저가 공급자의 답을 옮겨 적지 못하는 원인을 고치세요.
-  - id: machine-stopped
-    from: 24s
-    through: [{ moment: stop, plus: 500ms }]
-    stop: 35s
-    shows: kubelet/node-1
+        en: "A silent Node turns `NotReady` after about fifty seconds. Only then does the manager ask, and only “no such machine” deletes the Node."
+        ko: "하트비트가 끊긴 노드는 약 50초 뒤 `NotReady` 상태가 돼요. 매니저는 그제야 물어보고, 머신이 없다는 답을 받아야만 노드를 삭제해요."
+  - id: manager-down
+    from: { moment: crash }
+    through: [{ moment: replaced }]
+    stop: 80s
+    show: [machines, nodeObjects]
+    shows: node/node-2
+    lasts: 3s
     clauses:
-      - en: "With the manager running again, you stop the machine `node-1`."
-        ko: "매니저가 다시 돌고 있을 때 `node-1` 머신을 꺼요."
-      - en: "Its Node still says `Ready`."
-        ko: "노드는 아직 `Ready` 상태예요."
-        when: { moment: stop, plus: 500ms }
+      - en: "The manager crashes, and then `node-2` joins. Its taint stays, so `db` waits for zone b."
+        ko: "매니저가 멈춘 사이 `node-2` 노드가 합류해요. 테인트가 남아서 `db` 파드는 영역 b를 기다려요."
+        when: { moment: replaced }
     ask:
       kind: choice
-      at: node/node-1
+      at: node/node-2
       question:
-        en: And a minute later?
-        ko: 1분 뒤에는 어떨까요?
-      reveal: { moment: found }
+        en: You remove the taint, and restart the manager. Does the Node get its zone?
+        ko: 테인트를 직접 떼고 매니저를 재시작하면 영역이 채워질까요?
       options:
-        - text: { en: Still Ready, ko: 계속 Ready }
-          if: { at: 91s, path: *ready, equals: "True" }
+        - text: { en: "Yes, from the manager", ko: 매니저가 채워요 }
+          if: { before: [repaired, retaint] }
           because:
-            en: A stopped machine sends no heartbeats.
-            ko: 꺼진 머신은 하트비트를 보내지 못해요.
-        - text: { en: NotReady, ko: NotReady 상태 }
-          if: { at: 91s, path: *ready, equals: Unknown }
-        - text: { en: Deleted, ko: 노드 삭제 }
-          because:
-            en: A stopped machine still exists, and may start again.
-            ko: 꺼진 머신은 사라진 것이 아니라서 다시 켤 수 있어요.
-  - id: node-not-ready
-    stop: { moment: found }
+            en: The manager looks for the taint, not for blanks.
+            ko: 매니저는 빈칸이 아니라 테인트를 보고 나서요.
+        - text: { en: "No, it stays blank", ko: 빈칸으로 남아요 }
+          if: { before: [retaint, repaired] }
+  - id: node-skipped
+    through: [{ moment: untaint, plus: 500ms }]
+    stop: 89s
     answers: true
-    show: [machines, nodeObjects, call]
-    shows: existence check
-    fly:
-      - &ask { type: CloudCall, label: InstanceExists node-1 }
-      - { type: CloudReply, label: "InstanceExists node-1: true" }
-    facts:
-      grace: { field: seconds, of: noticed }
+    shows: node/node-2
     clauses:
-      - en: "After {grace} silent seconds, the Node is `NotReady`, with another taint, `unreachable`."
-        ko: "하트비트가 끊긴 노드는 {grace}초 뒤 `NotReady` 상태가 되고, 이번에는 `unreachable` 테인트가 붙어요."
-        when: { moment: silent }
-      - en: "Only now does the manager ask the provider. The machine exists, so the Node stays."
-        ko: "매니저는 그제야 공급자에게 물어봐요. 머신이 있으니 노드는 남겨 둬요."
-        when: { moment: found }
+      - en: "The taint was the manager’s to-do mark. A Node without it counts as finished, so `db` still finds no zone b."
+        ko: "테인트는 매니저에게 남긴 ‘할 일’ 표시였어요. 표시가 없는 노드는 끝난 줄 알고 건너뛰니 `db` 파드는 계속 기다려요."
     real:
-      - command: kubectl get nodes
-        columns: [NAME, STATUS]
-        mark: [NotReady]
-    notes:
-      en: "In the source code these are two controllers: `cloud-node` initializes nodes, and `cloud-node-lifecycle` deletes them. If the machine is only stopped, it adds the taint `node.cloudprovider.kubernetes.io/shutdown`."
-      ko: "소스 코드에서는 컨트롤러가 둘로 나뉘어 있어요. `cloud-node`는 노드를 초기화하고, `cloud-node-lifecycle`은 노드를 삭제해요. 머신이 멈춰 있기만 하면 `node.cloudprovider.kubernetes.io/shutdown` 테인트를 붙여요."
-  - id: node-deleted
-    gesture:
-      do: machine
-      things: [kubelet/node-1]
-      say: { en: "Now delete the machine.", ko: "이번에는 머신을 삭제해 보세요." }
-    from: { moment: delete, plus: 100ms }
-    stop: { moment: removed }
-    shows: no node node-1
-    fly: [*ask, { type: CloudReply, label: "InstanceExists node-1: false" }]
+      - command: kubectl get nodes -L topology.kubernetes.io/zone
+        columns: [NAME, STATUS, ZONE]
+  - id: taint-restored
+    from: { moment: retaint }
+    through: [{ moment: retaint, plus: 50ms }, { moment: repaired }]
+    stop: 96s
+    shows: pod/default/db
+    lasts: 3s
     clauses:
-      - en: "The manager keeps asking. This time the provider has no such machine,"
-        ko: "매니저가 다시 물어보니 이번에는 그런 머신이 없대요."
-        when: { moment: missing }
-      - en: "so the manager deletes the Node."
-        ko: "그래서 매니저가 노드도 삭제해요."
-        when: { moment: removed }
-    real:
-      - command: kubectl get nodes
-        columns: [NAME, STATUS]
-    notes:
-      en: The manager trusts the answer. If a provider hides a running machine from an account without permission, its Node is deleted too, once it is not ready.
-      ko: 매니저는 공급자의 답을 그대로 믿어요. 권한이 없는 계정에 머신을 숨기는 공급자라면, 머신이 켜져 있어도 준비되지 않은 노드는 삭제돼요.
+      - en: "You put the taint back."
+        ko: "테인트를 다시 붙여요."
+      - en: "The manager fills in the Node and removes the taint itself, and `db` runs."
+        ko: "그러자 매니저가 빈칸을 채우고 테인트를 떼요. 이제 `db` 파드가 실행돼요."
+        when: { moment: repaired }
 summary:
   takeaway:
     en: cloud-controller-manager links the cluster to a cloud provider. It initializes new nodes, and deletes a node that is not ready and has no machine. Each provider maintains its own version, outside the Kubernetes core.

@@ -31,7 +31,7 @@ timeline:
           containers:
             - name: app
               image: nginx:1.27
-              resources: &cache { requests: { cpu: 3500m, memory: 10Gi, ephemeral-storage: 10Gi } }
+              resources: &cache { requests: { cpu: 2500m, memory: 10Gi, ephemeral-storage: 10Gi } }
   - at: 12s
     name: second
     do: apply
@@ -121,158 +121,186 @@ lesson:
         title: { en: Find out why a pod is Pending, ko: 파드가 Pending인 이유 확인 }
         keep: ["Status:", FailedScheduling]
         mark: ["Status:"]
-  - id: node-for-train
+  - id: one-upgrade
     notes:
-      en: "If students are stuck, ask: of which resource does cache need more than train?"
-      ko: 학생들이 막히면 이렇게 물어보세요. cache 파드가 train 파드보다 많이 요청하는 리소스는 무엇일까요?
+      en: "If students are stuck, ask: of which resources does each node have too little left? Disk is `ephemeral-storage` in YAML."
+      ko: "학생들이 막히면 이렇게 물어보세요. 노드마다 남은 양이 모자란 리소스는 무엇일까요? 디스크는 YAML에서 `ephemeral-storage`예요."
     experiment:
       question:
-        en: "You order a second node, and start both pods again, `cache` first. Size `new-node` so that both run."
-        ko: "노드를 하나 더 주문하고 두 파드를 `cache`부터 다시 배치해요. 둘 다 실행되도록 `new-node`의 사양을 골라 보세요."
+        en: "`train` fits neither beside `cache` nor on the empty `new-node`. Double one resource of one node, so that it becomes feasible."
+        ko: "`train` 파드는 `cache` 옆에도, 빈 `new-node`에도 못 들어가요. 한 노드의 리소스 하나만 2배로 늘려 피지블 노드를 만들어 보세요."
       goals:
-        - text: { en: "`cache` and `train` both run", ko: "`cache`, `train` 모두 실행" }
-          if: &both-run { path: pods.running, equals: 2 }
+        - text: { en: "`train` runs", ko: "`train` 파드 실행" }
+          if: &runs { path: objects.pods.default/train.status.phase, equals: Running }
       controls:
-        - name: cpu
-          label: { en: cpu of new-node, ko: 새 노드의 cpu }
+        - name: resource
+          label: { en: Double the, ko: 2배로 늘릴 리소스 }
           on: node/new-node
-          values: ["4", "6", "8"]
-          start: "4"
-        - name: memory
-          label: memory
+          values:
+            - name: cpu
+              label: CPU
+              value:
+                new-cpu: 16
+                new-memory: 8Gi
+                new-disk: 25Gi
+                old-cpu: 8
+                old-memory: 12Gi
+                old-disk: 50Gi
+            - name: memory
+              label: { en: memory, ko: 메모리 }
+              value:
+                new-cpu: 8
+                new-memory: 16Gi
+                new-disk: 25Gi
+                old-cpu: 4
+                old-memory: 24Gi
+                old-disk: 50Gi
+            - name: disk
+              label: { en: disk, ko: 디스크 }
+              value:
+                new-cpu: 8
+                new-memory: 8Gi
+                new-disk: 50Gi
+                old-cpu: 4
+                old-memory: 12Gi
+                old-disk: 100Gi
+          start: cpu
+        - name: node
+          label: { en: of the node, ko: 노드 }
           on: node/new-node
-          values: [8Gi, 16Gi]
-          start: 16Gi
-        - name: disk
-          label: { en: ephemeral-storage (disk), ko: ephemeral-storage (디스크) }
-          on: node/new-node
-          values: [20Gi, 50Gi]
-          start: 20Gi
+          values:
+            - name: new-node
+              label: new-node
+              value:
+                new-cpu: "${resource.new-cpu}"
+                new-memory: "${resource.new-memory}"
+                new-disk: "${resource.new-disk}"
+                old-cpu: 4
+                old-memory: 12Gi
+                old-disk: 50Gi
+                allocatable:
+                  cpu: "${resource.new-cpu}"
+                  memory: "${resource.new-memory}"
+                  ephemeral-storage: "${resource.new-disk}"
+            - name: node-c1
+              label: node-c1
+              value:
+                new-cpu: 8
+                new-memory: 8Gi
+                new-disk: 25Gi
+                old-cpu: "${resource.old-cpu}"
+                old-memory: "${resource.old-memory}"
+                old-disk: "${resource.old-disk}"
+                allocatable:
+                  cpu: "${resource.old-cpu}"
+                  memory: "${resource.old-memory}"
+                  ephemeral-storage: "${resource.old-disk}"
+          start: new-node
       showMe:
-        tempting: { cpu: "8", memory: 16Gi, disk: 50Gi }
-        right: { cpu: "8", memory: 8Gi, disk: 50Gi }
+        tempting: { resource: cpu, node: node-c1 }
+        right: { resource: disk, node: new-node }
       newCase:
-        name: cpus
-        usual: 4
-        changed: 12
+        name: cache
+        usual:
+          apiVersion: v1
+          kind: Pod
+          metadata: { name: cache }
+          spec:
+            nodeName: node-c1
+            containers: [{ name: app, image: "nginx:1.27", resources: *cache }]
+        changed: null
         question:
-          en: "`node-c1` now has 12 CPUs, more than `new-node`. Where does `train` run?"
-          ko: "`node-c1`의 CPU가 12개로 늘어 `new-node`보다 많아요. `train` 파드는 어디로 갈까요?"
+          en: "`cache` is gone, so `node-c1` is empty. Which node is feasible for `train`?"
+          ko: "`cache` 파드가 없어져 `node-c1`이 비었어요. `train` 파드의 피지블 노드는 어디일까요?"
       yaml:
-        - { title: Node new-node, path: timeline.node.objects.0, fields: [status] }
         - title: { en: Container train, ko: train 컨테이너 }
-          path: timeline.create.objects.1.spec.containers.0.resources
+          path: timeline.create.objects.0.spec.containers.0.resources
+        - { title: Node status.allocatable, path: controls.node.allocatable }
       cluster:
         nodes:
-          - {
-              name: new-node,
-              cpu: "${cpu}",
-              memory: "${memory}",
-              disk: "${disk}",
-              images: ["nginx:1.27"],
-            }
-          - { name: node-c1, cpu: "${cpus}", memory: 12Gi, disk: 50Gi, images: ["nginx:1.27"] }
-      objects: []
+          - name: new-node
+            cpu: "${node.new-cpu}"
+            memory: "${node.new-memory}"
+            disk: "${node.new-disk}"
+            images: ["nginx:1.27"]
+          - name: node-c1
+            cpu: "${node.old-cpu}"
+            memory: "${node.old-memory}"
+            disk: "${node.old-disk}"
+            images: ["nginx:1.27"]
+      objects: ["${cache}"]
       timeline:
-        # For the shown YAML. The kubelet has already reported this status.
-        - at: 5s
-          name: node
-          do: apply
-          objects:
-            - apiVersion: v1
-              kind: Node
-              metadata: { name: new-node }
-              status:
-                allocatable: { cpu: "${cpu}", memory: "${memory}", ephemeral-storage: "${disk}" }
-        # The gates let the pods wait in the first picture, and then go one at a time.
+        # The gate lets the pod wait in the first picture.
         - at: 5200ms
           name: create
           do: apply
           objects:
             - apiVersion: v1
               kind: Pod
-              metadata: { name: cache }
-              spec:
-                schedulingGates: [{ name: run }]
-                containers:
-                  - name: app
-                    image: nginx:1.27
-                    resources: *cache
-            - apiVersion: v1
-              kind: Pod
               metadata: { name: train }
               spec:
                 schedulingGates: [{ name: run }]
-                containers:
-                  - name: app
-                    image: nginx:1.27
-                    resources: *train
+                containers: [{ name: app, image: "nginx:1.27", resources: *train }]
         - at: 6s
-          do: kubectl
-          command: kubectl patch pod cache -p '{"spec":{"schedulingGates":null}}'
-        - at: 6500ms
           do: kubectl
           command: kubectl patch pod train -p '{"spec":{"schedulingGates":null}}'
       from: 5990ms
-      through: [6400ms, 6900ms]
+      through: [6400ms]
       until: 9s
-      lasts: 3s
+      lasts: 2s
       wait: 400ms
       show: [nodes, waiting, capacity, controls]
       outcomes:
         - if:
-            {
-              all: [*both-run, { path: objects.pods.default/cache.spec.nodeName, equals: node-c1 }],
-            }
+            all: [*runs, { path: &host objects.pods.default/train.spec.nodeName, equals: new-node }]
           text:
-            en: "`new-node` has too little memory for `cache`, so filtering rules it out. That leaves it free for `train`."
-            ko: "`new-node`는 메모리가 모자라 `cache` 파드의 후보에서 빠져요. 덕분에 `train` 파드가 들어갈 자리가 남아요."
+            en: "`new-node` lacked only disk. Now all three requests fit, so it is feasible."
+            ko: "`new-node`는 디스크만 모자랐어요. 이제 요청량 3가지가 모두 들어가서 피지블 노드예요."
           newCaseText:
-            en: "More CPUs do not help: beside `cache`, `node-c1` has too little memory. `train` still runs on `new-node`."
-            ko: "CPU가 늘어도 `node-c1`은 `cache` 파드를 받고 나면 메모리가 모자라요. `train` 파드는 여전히 `new-node`로 가요."
-          short: { en: both run, ko: 둘 다 실행 }
-          guess: { en: On new-node, ko: new-node }
-        - if:
-            {
-              all: [*both-run, { path: objects.pods.default/train.spec.nodeName, equals: node-c1 }],
-            }
+            en: "Even an empty `node-c1` has fewer CPUs than `train` requests. Only `new-node` is feasible."
+            ko: "`node-c1`은 비어 있어도 CPU가 `train` 파드의 요청량보다 적어요. 피지블 노드는 `new-node`뿐이에요."
+          short: { en: feasible, ko: 통과 }
+          guess: { en: new-node, ko: new-node }
+        - if: { all: [*runs, { path: *host, equals: node-c1 }] }
           text:
-            en: "`cache` took `new-node`, so `node-c1` has room for `train`."
-            ko: "`cache` 파드가 `new-node`로 가서 `node-c1`에 `train` 파드의 자리가 남았어요."
-          short: { en: train on node-c1, ko: train은 node-c1 }
-          guess: { en: On node-c1, ko: node-c1 }
+            en: "`node-c1` has enough of everything for `train`."
+            ko: "`node-c1`에는 `train` 파드에 필요한 리소스가 모두 충분해요."
+          short: { en: on node-c1, ko: node-c1 통과 }
+          guess: { en: node-c1, ko: node-c1 }
         - if:
             all:
-              - &pending { path: objects.pods.default/train.spec.nodeName, exists: false }
-              - { path: objects.nodes.new-node.status.allocatable.cpu, atMost: 4 }
+              - { path: &event events.reasons.FailedScheduling.message, contains: Insufficient memory }
+              - { path: objects.nodes.node-c1.status.allocatable.cpu, atLeast: 8 }
           text:
-            en: "`new-node` has too few CPUs for `train`. A pod cannot be split across nodes."
-            ko: "`new-node`의 CPU가 `train` 파드에 모자라요. 파드 하나를 여러 노드에 나눌 수는 없어요."
-          short: { en: too few CPUs, ko: CPU 부족 }
-          guess: { en: Nowhere, ko: 어디에도 못 감 }
-        - if:
-            {
-              all: [*pending, { path: objects.pods.default/cache.spec.nodeName, equals: new-node }],
-            }
-          text:
-            en: "Both nodes were feasible for `cache`, and the roomier `new-node` scored higher. Too few CPUs are left for `train`."
-            ko: "여유가 많은 `new-node`의 점수가 높아서 `cache` 파드가 먼저 차지했어요. 남은 CPU로는 `train` 파드가 못 들어가요."
-          short: { en: cache took it, ko: cache가 차지 }
+            en: "Now `node-c1` has the CPUs, but `cache` has requested most of its memory. Only what is left counts."
+            ko: "이제 `node-c1`의 CPU는 충분해요. 하지만 메모리는 `cache` 파드가 거의 다 요청해 뒀어요. 남은 양만 따져요."
+          short: { en: memory short, ko: 메모리 부족 }
         - if:
             all:
-              - *pending
-              - {
-                  path: events.reasons.FailedScheduling.message,
-                  contains: Insufficient ephemeral-storage,
-                }
+              - &few-cpus { path: *event, contains: Insufficient cpu }
+              - { path: objects.nodes.node-c1.status.allocatable.memory, equals: 24Gi }
           text:
-            en: "`new-node` has enough CPU and memory for `train`, but too little disk."
-            ko: "`new-node`의 CPU와 메모리는 `train` 파드에 충분하지만 디스크가 모자라요. 하나만 모자라도 탈락이에요."
-          short: { en: too little disk, ko: 디스크 부족 }
+            en: "Now `node-c1` has the memory, but still too few CPUs. One shortage is enough to rule it out."
+            ko: "이제 `node-c1`의 메모리는 충분하지만 CPU가 여전히 모자라요. 하나만 모자라도 탈락이에요."
+          short: { en: CPU short, ko: CPU 부족 }
+        - if:
+            all:
+              - *few-cpus
+              - { path: objects.nodes.node-c1.status.allocatable.ephemeral-storage, equals: 100Gi }
+          text:
+            en: "`node-c1` already had enough disk. CPU and memory still rule it out."
+            ko: "`node-c1`의 디스크는 원래 충분했어요. 여전히 CPU와 메모리가 모자라서 탈락해요."
+          short: { en: two short, ko: 2가지 부족 }
+        - if: { path: *event, contains: Insufficient ephemeral-storage }
+          text:
+            en: "`new-node` already had enough CPU and memory. More of them does not make up for too little disk."
+            ko: "`new-node`의 CPU와 메모리는 원래 충분했어요. 더 늘려도 모자란 디스크를 대신하지 못해요."
+          short: { en: disk short, ko: 디스크 부족 }
+          guess: { en: Neither, ko: 둘 다 탈락 }
       rule:
-        en: "Too little of any one resource rules a node out, and the scheduler saves no room for later pods. Sizing is a fragile way to reserve a node."
-        ko: "리소스가 하나라도 모자란 노드는 탈락하고, 스케줄러는 다음 파드의 자리를 남겨 두지 않아요. 사양만으로는 노드를 확실히 맡아 둘 수 없어요."
-  - id: scoring
+        en: "Each request must fit in what a node’s other pods have left. Too little of one resource rules the node out, however much it has of the others."
+        ko: "모든 요청량이 노드의 남은 자리에 들어가야 해요. 리소스가 하나라도 모자라면 다른 리소스가 아무리 많아도 탈락해요."
+  - id: two-nodes-pass
     from: { moment: small }
     through: [{ moment: compared }]
     stop: { moment: scored }
@@ -280,11 +308,11 @@ lesson:
     shows: pod/default/web-1
     lasts: 4s
     clauses:
-      - en: "With `8Gi`, the node of `train` is too small for `cache`, but not for `web-1`."
-        ko: "`train` 파드의 `8Gi` 노드는 `cache` 파드만 막을 뿐, 작은 `web-1` 파드는 못 막아요."
+      - en: "With more disk, `new-node` runs `train`. The small `web-1` fits on both nodes."
+        ko: "디스크를 늘린 `new-node`에서 `train` 파드가 실행돼요. 작은 `web-1` 파드는 두 노드 모두 통과해요."
         when: { moment: compared }
-      - en: Both nodes are feasible, so scoring picks the roomier one.
-        ko: 둘 다 통과하면 스코어링(scoring)으로 여유 있는 노드를 골라요.
+      - en: Scoring picks the roomier one.
+        ko: 그러면 스코어링(scoring)으로 여유 있는 노드를 골라요.
         when: { moment: scored }
   - id: tainted
     gesture:

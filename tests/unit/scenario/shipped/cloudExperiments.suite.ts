@@ -2,7 +2,6 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { withChangedFact } from '../../../../src/scenario/experiments/newCase';
 import { getStartSetting } from '../../../../src/scenario/experiments/settings';
 import type { Experiment } from '../../../../src/scenario/format/types';
 import { sheets as cloud } from '../../../../src/views/cloud-controller-manager/provider/CloudProviderFigure';
@@ -12,7 +11,13 @@ import { ScenePlayback } from '../../../../src/worker/lessons/sceneTiming';
 import { getMark, readText } from '../../../support/drawnMarks';
 import { parseScenarioOnce } from '../../../support/parsedScenarios';
 import { SHIPPED } from './shipped';
-import { EXPERIMENTS, getSamplePlays, type Played, playSettings } from './shippedExperiments';
+import {
+  EXPERIMENTS,
+  getSamplePlays,
+  type Played,
+  playNewCase,
+  playSettings,
+} from './shippedExperiments';
 import { getFinalFrame } from './shippedScenes';
 
 /** Returns the picture at each point of the film that ends in the outcome with this short text. */
@@ -69,22 +74,23 @@ test.each([
 });
 
 test.each([
-  ['still tainted', 'not running, no zone, needs zone b'],
-  ['no zone', 'not running, no zone, no ID, needs zone b'],
-  ['Node skipped', 'no taint: skipped, no zone, no ID, needs zone b'],
-  ['no ID', 'not running, no ID'],
-  ['filled in', ''],
-])('cloud starts with nothing in red, and ends "%s" with "%s"', async (short, red) => {
-  const film = (await drawFilm('cloud', short)).map(readRedTexts);
-  expect([film[0], film.at(-1)]).toEqual(['', red]);
+  ['still Ready', /stopped .*still Ready: no check$/],
+  ['shutdown taint', /NotReady taint: shutdown .* it is off$/],
+  ['machine exists', /NotReady taint: unreachable .* cut off .* it exists$/],
+  ['Node deleted', /Machine deleted Node deleted no such machine$/],
+])('cloud starts with nothing in red, and shows the reason for "%s"', async (short, reason) => {
+  const film = await drawFilm('cloud', short);
+  const texts = film.at(-1).flatMap((mark) => mark.texts ?? []);
+  expect(readRedTexts(film[0])).toBe('');
+  expect(texts.map(({ text }) => text).join(' ')).toMatch(reason);
 });
 
 test("cloud's new case marks the provider as down, and the manager only as failing to call it", async () => {
   const shipped = EXPERIMENTS.find(({ scenario }) => scenario.id === 'cloud');
-  const { experiment } = shipped;
-  const [play] = await playSettings(shipped, [withChangedFact(experiment.showMe.right)]);
-  const end = drawPlay(experiment, play).at(-1);
-  expect(readRedTexts(end)).toBe('provider: API down, its calls fail, no zone, needs zone b');
+  const end = drawPlay(shipped.experiment, await playNewCase(shipped)).at(-1);
+  expect(readRedTexts(end)).toMatch(
+    /^provider: API down, its calls fail, Machine deleted, NotReady/,
+  );
 });
 
 test('the requests that a missing route loses are counted once, in red', async () => {

@@ -238,8 +238,8 @@ test('node-dies draws each new pod under the node that it is on', () => {
 testStepTexts('quiet-controllers', 'shows the unavailable API only after the guess', (texts) => {
   const [made, ready, asked, silent, behind, said, gone] = texts;
   expect(made).toMatch(/team Active ServiceAccount default/);
-  expect(ready).toMatch(/selector: app=web Pods web-1 ready web-2 ready db app=db not selected/);
-  expect(ready).toMatch(/EndpointSlice 2 of 2 ready ([\d.]+ ready ){2}/);
+  expect(ready).toMatch(/selector: app=web web-1 app=web web-2 app=web db app=db not selected/);
+  expect(ready).toMatch(/EndpointSlice · 2 of 2 ready ([\d.]+ ready ){2}/);
   expect(asked).toBe('Namespace team Terminating 40 s since it was deleted');
   expect(silent).toMatch(/(nothing left.*){4} metrics.k8s.io no response 40/);
   expect(behind).toContain('metrics-server no endpoints');
@@ -336,13 +336,17 @@ test('cloud-load-balancers keeps the load balancer while the manager is down', (
   expect(balanced).toMatch(/shop · 203.0.113.10 .* EnsureLoadBalancer shop 203.0.113.10$/);
 });
 
-testStepTexts('cloud', 'fills a Node in, and keeps it until its machine is deleted', (texts) => {
-  const [joined, filled, , asked, found, deleted] = texts;
+testStepTexts('cloud', 'fills a Node in only while it has the taint', (texts) => {
+  const [joined, filled, , waiting, skipped, restored] = texts;
   expect(joined).toMatch(/node-1 NotReady taint: uninitialized no zone/);
   expect(filled).toMatch(/node-1 Ready taint removed zone: a/);
-  expect(asked).toMatch(/node-1 Ready .* stopped/);
-  expect(found).toMatch(/node-1 NotReady .* it exists$/);
-  expect(deleted).toMatch(/Machine deleted Node deleted .* no such machine$/);
+  expect(waiting).toMatch(
+    /not running .* Node deleted .* node-2 Ready taint: uninitialized no zone/,
+  );
+  expect(skipped).toMatch(
+    /controller on .* node-2 Ready no taint: skipped no zone .* needs zone b/,
+  );
+  expect(restored).toMatch(/node-2 Ready taint removed zone: b/);
 });
 
 test('cloud notices a deleted machine only after the grace period, and does not take an error for a deletion', () => {

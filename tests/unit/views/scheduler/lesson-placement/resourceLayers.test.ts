@@ -1,5 +1,6 @@
 /** With the sentence covered, these layers must say why a try was lost. */
 
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { layoutLimitGauge } from '../../../../../src/views/scheduler/lesson-placement/limitGauge';
 import { layoutPlacement } from '../../../../../src/views/scheduler/lesson-placement/placementLayout';
@@ -10,6 +11,7 @@ import { runExperiment } from '../../../../../src/worker/experiments/experimentR
 import { ScenePlayback } from '../../../../../src/worker/lessons/sceneTiming';
 import { readButtonLesson } from '../../../../support/buttonLessons';
 import { getMark, hasMark, readText, readTone } from '../../../../support/drawnMarks';
+import { parseScenarioOnce } from '../../../../support/parsedScenarios';
 import { SHIPPED } from '../../../scenario/shipped/shipped';
 
 const PHONE = area(0, 0, 358, 280);
@@ -197,6 +199,10 @@ test('selectors tell a wrong value, a missing key and a full node apart', async 
 });
 
 describe('score bars', () => {
+  // In this edition, the student sets the strategy and the weight.
+  const { scenario: weightedScore } = parseScenarioOnce(
+    readFileSync('public/archive/editions/score.a048d1aa.yaml', 'utf8'),
+  );
   const listOutlined = (marks: readonly Mark[]) =>
     marks.filter(({ body }) => body?.stroke === 'fail' && body.strokeWidth === 3);
   const readBars = (marks: readonly Mark[]) =>
@@ -211,7 +217,7 @@ describe('score bars', () => {
   ])(
     'with %s allocated, they fill only in the run, from one baseline',
     async (strategy, score, share, tone) => {
-      const { setup, marks } = await createPlayer('score')('5', strategy);
+      const { setup, marks } = await createPlayer('score', weightedScore)('5', strategy);
       const [room, image, track] = ['bar-room', 'bar-image', 'track'].map((part) =>
         getMark(marks, `${part}-model-node-2`),
       );
