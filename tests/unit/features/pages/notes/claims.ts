@@ -276,7 +276,12 @@ const stores = (pod: string, exists: boolean) => ({ path: `objects.pods.team/${p
 const evicts = (node: string, equals: number) => ({ path: `pods.nodes.${node}.ending`, equals });
 const runsOn = (pod: string, equals: string) => ({ path: `${POD}/${pod}.spec.nodeName`, equals });
 const waits = (pod: string) => ({ path: `${POD}/${pod}.spec.nodeName`, exists: false });
-const hasId = (exists: boolean) => ({ path: 'objects.nodes.node-2.spec.providerID', exists });
+const NODE = 'objects.nodes.node-1';
+const NOT_READY = { path: `${NODE}.status.conditions.Ready.status`, equals: 'Unknown' };
+const LACKS_DISK = [
+  { path: `${POD}/train.status.phase`, equals: 'Pending' },
+  { path: REFUSAL, contains: 'Insufficient ephemeral-storage' },
+];
 const THREE_COUNT = { path: 'pods.labels.app=web.active', equals: 3 };
 const STILL_WAITING = [{ moment: 'planned' }, evicts('node-2', 0), evicts('node-3', 0)];
 const HOLDER = 'objects.leases.kube-system/kube-controller-manager.spec.holderIdentity';
@@ -288,16 +293,14 @@ export const CAPTIONS = {
   'checks/quota.2': [stores('demo', false), stores('shop', true), stores('copy', false)],
   'checks/quota.1': [stores('demo', false), stores('shop', false), stores('copy', false)],
   'checks/quota.3': [stores('demo', false), stores('shop', true), stores('copy', true)],
-  'filtering/disk.20Gi': [
-    { path: `${POD}/train.status.phase`, equals: 'Pending' },
-    { path: REFUSAL, contains: 'Insufficient ephemeral-storage' },
-  ],
-  'filtering/disk.50Gi': [
+  'filtering/resource.cpu': LACKS_DISK,
+  'filtering/resource.memory': LACKS_DISK,
+  'filtering/resource.disk': [
     { path: `${POD}/train.spec.nodeName`, equals: 'new-node' },
     { path: `${POD}/train.status.phase`, equals: 'Running' },
   ],
-  'scoring/strategy.least': [{ path: `${POD}/model.spec.nodeName`, equals: 'node-2' }],
-  'scoring/strategy.most': [{ path: `${POD}/model.spec.nodeName`, equals: 'node-1' }],
+  'scoring/image.old': [{ path: `${POD}/model.spec.nodeName`, equals: 'node-2' }],
+  'scoring/image.new': [{ path: `${POD}/model.spec.nodeName`, equals: 'node-1' }],
   'node-affinity/required.none': [runsOn('search-1', 'node-1'), runsOn('search-2', 'node-2')],
   'node-affinity/required.or': [runsOn('search-1', 'node-1'), runsOn('search-2', 'node-3')],
   'node-affinity/required.and': [runsOn('search-1', 'node-1'), waits('search-2')],
@@ -324,7 +327,12 @@ export const CAPTIONS = {
   'one-process/duration.8s': [{ before: ['crash', 'second'] }, { moment: 'second' }],
   'one-process/duration.15s': NO_LEADER,
   'one-process/duration.30s': NO_LEADER,
-  'cloud-nodes/node.leave': [hasId(true), runsOn('db', 'node-2')],
-  'cloud-nodes/node.untaint': [{ moment: 'manager-up' }, hasId(false), waits('db')],
-  'cloud-nodes/node.label': [{ moment: 'manager-up' }, hasId(false), runsOn('db', 'node-2')],
+  'cloud-nodes/machine.stopped': [
+    { path: `${NODE}.spec.taints.*.key`, equals: 'node.cloudprovider.kubernetes.io/shutdown' },
+  ],
+  'cloud-nodes/machine.unreachable': [
+    NOT_READY,
+    { path: 'cloud.machines.node-1.state', equals: 'running' },
+  ],
+  'cloud-nodes/machine.deleted': [{ path: NODE, exists: false }],
 };

@@ -133,7 +133,7 @@ test.each(COMMANDS)('Run in $id shows what the text promises', async (block) => 
 test.each([
   ['name', 'members.4,zones.3', /-\+\n(?:.* started .*\n){4}\+-/],
   ['checks', 'sender.ann,bob.get,quota.3', /limited: pods=3/],
-  ['filtering', 'cpu.6,memory.8Gi,disk.50Gi', /assigned default\/train to new-node/],
+  ['filtering', 'resource.disk,node.new-node', /assigned default\/train to new-node/],
   [
     'taints',
     'effect.NoExecute,toleration.t4,selector.gpu',
