@@ -252,7 +252,7 @@ test('paper has every still, and no navigation', async ({ page }) => {
   await page.emulateMedia({ media: 'print' });
   await expect(page.locator('.notes-still > div > * svg').last()).toBeVisible();
   await expect(page.locator('.notes-still:not(:has(svg))')).toHaveCount(0);
-  for (const hidden of ['.home-bar', '.notes-navigation', '.notes-play', '.notes-claim .btn'])
+  for (const hidden of ['.header', '.notes-navigation', '.notes-play', '.notes-claim .btn'])
     await expect(page.locator(hidden).first()).toBeHidden();
   await page.emulateMedia({ media: null });
 });
