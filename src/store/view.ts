@@ -43,8 +43,6 @@ export interface View {
   readonly option: string;
   /** The controller and object that a component's tabs share, and the selection when they were chosen. */
   readonly chartChoice?: Readonly<Record<'owner' | 'chart' | 'key' | 'selection', string>> | null;
-  /** The pod or workload whose sequence diagram replaces the panels; '' for none. */
-  readonly followed: string;
   /** What the Failures tab shows, as the link parameter `failures` has it; '' for its start. */
   readonly failures: string;
   /** Only the failure table's store has it: the open cell's outage, or null without a cell. */
@@ -232,7 +230,6 @@ export const DEFAULT_VIEW: View = {
   tab: '',
   request: '',
   option: '',
-  followed: '',
   failures: '',
   setting: '',
   dock: null,

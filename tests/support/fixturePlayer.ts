@@ -165,7 +165,6 @@ export class FixturePlayer implements Player {
         steps: [],
         podCount: 0,
         shownPodCount: 0,
-        statusWriteCount: 0,
         omittedWriteCount: 0,
       },
       steps: null,

@@ -48,8 +48,6 @@ export interface ObjectLife {
   readonly steps: readonly LifeStep[];
   readonly podCount: number;
   readonly shownPodCount: number;
-  /** The number of writes that change only a workload's status, whether shown or not. */
-  readonly statusWriteCount: number;
   /** The number of writes that were left out of the middle of a long life. */
   readonly omittedWriteCount: number;
 }
@@ -121,7 +119,6 @@ export interface Changes {
 export interface ObjectLifeRequest {
   readonly id: string;
   readonly until: number;
-  readonly hasStatusWrites: boolean;
 }
 
 /** By default, `from` is just before the latest action, and `to` is the cursor. */

@@ -37,10 +37,7 @@ const NOTE_KINDS: ReadonlySet<FactKind> = new Set([
   'replicasDeleted',
 ]);
 
-export function buildObjectLife(
-  history: History,
-  { id, until, hasStatusWrites }: ObjectLifeRequest,
-): ObjectLife {
+export function buildObjectLife(history: History, { id, until }: ObjectLifeRequest): ObjectLife {
   const index = getWriteIndex(history);
   const getWrites = (object: string) =>
     index.writes.get(object)?.filter(({ at }) => at <= until) ?? [];
@@ -55,7 +52,7 @@ export function buildObjectLife(
   const allWrites = [...[...family].filter((object) => !isPod(object)), ...shownPods]
     .flatMap(getWrites)
     .sort((a, b) => a.event - b.event || a.revision - b.revision);
-  const chosen = allWrites.filter(({ change }) => hasStatusWrites || change !== 'status');
+  const chosen = allWrites.filter(({ change }) => change !== 'status');
   const writes = keepEnds(chosen, MAX_WRITES).map((write) => ({
     write,
     request: findApiRequest(history, write.revision),
@@ -83,7 +80,6 @@ export function buildObjectLife(
     steps: [...notes, ...steps].sort((a, b) => a.event - b.event),
     podCount: pods.length,
     shownPodCount: shownPods.length,
-    statusWriteCount: allWrites.filter(({ change }) => change === 'status').length,
     omittedWriteCount: chosen.length - writes.length,
   };
 }

@@ -129,9 +129,7 @@ describe('a player with a stored start', () => {
     const pod = 'pod/kube-system/etcd-controlplane';
     expect(await plain.query('fieldWrites', { id: pod })).not.toBeNull();
     await expectSame((player) => player.query('charts', { until: 20 * SECOND }));
-    await expectSame((player) =>
-      player.query('objectLife', { id: pod, until: 20 * SECOND, hasStatusWrites: true }),
-    );
+    await expectSame((player) => player.query('objectLife', { id: pod, until: 20 * SECOND }));
     await expectSame((player) => player.query('fieldWrites', { id: pod }));
     await expectSame((player) => player.query('changes', { from: SECOND, hasRoutine: true }));
     await expectSame((player) => player.query('chain', { selection: 'node/node01' }));

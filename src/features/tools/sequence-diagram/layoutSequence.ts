@@ -17,15 +17,13 @@ import { LIFELINES, type LifelineId, type SequenceArrow, type SequenceRow } from
 export interface SequenceOptions {
   readonly width: number;
   readonly lang: Lang;
-  /** The keys of the rows that show their whole difference. */
-  readonly expanded: ReadonlySet<string>;
 }
 
 export interface SequenceLayout {
   readonly header: { readonly width: number; readonly height: number; readonly marks: Mark[] };
   readonly width: number;
   readonly height: number;
-  /** The marks of each row. The first is the row's button. */
+  /** The marks of each row. The first is its frame. */
   readonly rows: readonly (readonly Mark[])[];
 }
 
@@ -37,21 +35,16 @@ const DIFF_LINE = 16;
 const PADDING = 8;
 const HEADER_HEIGHT = 32;
 const TIME_WIDTH = 80;
-/** In a narrower diagram, a difference is below its arrows instead of beside them. */
-const MIN_WIDE_WIDTH = 800;
-const PREVIEW_LINES = 6;
-/** A screen reader hears this many lines of a difference, until the row is expanded. */
-const SPOKEN_LINES = 12;
+const MAX_DIFF_LINES = 12;
 
 function getColumns(width: number) {
-  const isWide = width >= MIN_WIDE_WIDTH;
-  const left = isWide ? TIME_WIDTH + PADDING : 0;
-  const right = isWide ? width - Math.min(480, 0.34 * width) : width;
+  const left = TIME_WIDTH + PADDING;
+  const right = width - Math.min(480, 0.34 * width);
   const step = (right - left) / LIFELINES.length;
-  const diffX = isWide ? right + PADDING : PADDING;
+  const diffX = right + PADDING;
   const getX = (id: LifelineId) =>
     left + step * (LIFELINES.findIndex((line) => line.id === id) + 0.5);
-  return { isWide, left, right, step, diffX, diffWidth: width - diffX - PADDING, getX };
+  return { left, right, step, diffX, diffWidth: width - diffX - PADDING, getX };
 }
 
 type Columns = ReturnType<typeof getColumns>;
@@ -68,10 +61,8 @@ export function layoutSequence(
     const stage = { id, name: fitting ?? shortName, tone, state: 'active' } as const;
     return createStageMark(stage, area(getX(id) - step / 2 + 2, 2, step - 4, HEADER_HEIGHT - 6));
   });
-  if (columns.isWide) {
-    const label = { id: 'diff', text: followTexts[lang].diff, style: 'strong quiet' };
-    header.push(createLabelMark(label, { x: columns.diffX + PADDING, y: HEADER_HEIGHT / 2 - 1 }));
-  }
+  const label = { id: 'diff', text: followTexts[lang].diff, style: 'strong quiet' };
+  header.push(createLabelMark(label, { x: columns.diffX + PADDING, y: HEADER_HEIGHT / 2 - 1 }));
   let height = 2;
   const marks = rows.map((row) => {
     const rowMarks = layoutRow(row, height, columns, options);
@@ -92,16 +83,16 @@ function layoutRow(
   columns: Columns,
   options: SequenceOptions,
 ): Mark[] {
-  const { isWide, left, right, getX } = columns;
+  const { left, right, getX } = columns;
   const time = formatTime(row.at);
   const textX = left + PADDING;
-  const textWidth = right - textX - (isWide ? PADDING : TIME_WIDTH + PADDING);
+  const textWidth = right - textX - PADDING;
   const lines = wrapText(row.sentence, SENTENCE_SIZE, textWidth).map((line) =>
     truncateEnd(line, SENTENCE_SIZE, textWidth),
   );
   const arrowsTop = PADDING + lines.length * SENTENCE_LINE + 2;
   const arrowsBottom = arrowsTop + row.arrows.length * ARROW_LINE;
-  const diff = layoutDiff(row, top + (isWide ? PADDING : arrowsBottom + 4), columns, options);
+  const diff = layoutDiff(row, top + PADDING, columns, options);
   const height = Math.max(arrowsBottom, diff === null ? 0 : diff.y + diff.height - top) + PADDING;
 
   // The lifelines pause for the sentence, so that no line crosses a word.
@@ -113,28 +104,27 @@ function layoutRow(
       : { path, stroke: 'edge', strokeWidth: 1, dash: '2 3' };
   });
   const getLineY = (i: number) => PADDING + (i + 0.5) * SENTENCE_LINE;
-  const item = { id: row.key, label: describeRow(row, options) };
-  const button = createKitMark('row', item, 'muted', area(1, top, options.width - 2, height), {
-    body: { radius: 4 },
-    parts: [
-      ...(row.arrows.length > 0 ? lifelines : []),
-      { path: `M0 ${height}H${options.width - 2}`, stroke: 'rule', strokeWidth: 1 },
-    ],
-    texts: [
-      markText(
-        time,
-        isWide ? TIME_WIDTH : right - PADDING,
-        getLineY(0),
-        FONT_SIZE,
-        'mono quiet right',
-      ),
-      ...lines.map((line, i) => markText(line, textX, getLineY(i), SENTENCE_SIZE)),
-    ],
-  });
+  const frame = createKitMark(
+    'row',
+    { id: row.key },
+    'muted',
+    area(1, top, options.width - 2, height),
+    {
+      body: { radius: 4 },
+      parts: [
+        ...(row.arrows.length > 0 ? lifelines : []),
+        { path: `M0 ${height}H${options.width - 2}`, stroke: 'rule', strokeWidth: 1 },
+      ],
+      texts: [
+        markText(time, TIME_WIDTH, getLineY(0), FONT_SIZE, 'mono quiet right'),
+        ...lines.map((line, i) => markText(line, textX, getLineY(i), SENTENCE_SIZE)),
+      ],
+    },
+  );
   const arrows = row.arrows.flatMap((arrow, i) =>
     layoutArrow(arrow, `${row.key} ${i}`, top + arrowsTop + (i + 0.5) * ARROW_LINE, columns),
   );
-  return [button, ...arrows, ...(diff === null ? [] : [diff])];
+  return [frame, ...arrows, ...(diff === null ? [] : [diff])];
 }
 
 /** The message is on its arrow, or in a tag beside it if the arrow is too short. */
@@ -174,24 +164,19 @@ function layoutDiff(
   row: SequenceRow,
   y: number,
   { diffX, diffWidth }: Columns,
-  { lang, expanded }: SequenceOptions,
+  { lang }: SequenceOptions,
 ): Mark | null {
   if (row.diff.length === 0 && !row.isRemoval) return null;
   const texts = followTexts[lang];
-  const isExpanded = expanded.has(row.key);
-  const isWhole = isExpanded || row.diff.length <= PREVIEW_LINES;
+  const isWhole = row.diff.length <= MAX_DIFF_LINES;
   // A new object's spec says more than its metadata.
   const start = Math.max(0, row.diff.indexOf('+ spec:'));
-  const shown = isWhole ? row.diff : row.diff.slice(start, start + PREVIEW_LINES - 1);
+  const shown = isWhole ? row.diff : row.diff.slice(start, start + MAX_DIFF_LINES - 1);
   const maxWidth = diffWidth - 2 * PADDING;
-  const lines = shown.flatMap((line) =>
-    (isExpanded ? breakLine(line, maxWidth) : [truncateEnd(line, FONT_SIZE, maxWidth, 'mono')]).map(
-      (text) => ({
-        text,
-        style: line.startsWith('+') ? 'mono tone' : 'mono quiet',
-      }),
-    ),
-  );
+  const lines = shown.map((line) => ({
+    text: truncateEnd(line, FONT_SIZE, maxWidth, 'mono'),
+    style: line.startsWith('+') ? 'mono tone' : 'mono quiet',
+  }));
   if (!isWhole)
     lines.push({ text: texts.moreLines(row.diff.length - shown.length), style: 'quiet' });
   if (row.isRemoval) lines.push({ text: texts.keyRemoved, style: 'quiet' });
@@ -202,34 +187,4 @@ function layoutDiff(
       markText(text, PADDING, PADDING / 2 + (i + 0.5) * DIFF_LINE, FONT_SIZE, style),
     ),
   });
-}
-
-/** Breaks a line of code at any character. The continuations are indented. */
-function breakLine(line: string, width: number): string[] {
-  const lines = [''];
-  for (const char of line) {
-    const longer = `${lines.at(-1)}${char}`;
-    if (measureText(longer, FONT_SIZE, 'mono') <= width) lines[lines.length - 1] = longer;
-    else lines.push(`      ${char}`);
-  }
-  return lines;
-}
-
-function describeRow(row: SequenceRow, { lang, expanded }: SequenceOptions): string {
-  const texts = followTexts[lang];
-  const messages = row.arrows.map(({ kind, text }) =>
-    kind === 'watch'
-      ? texts.describeWatch(text)
-      : kind === 'request'
-        ? texts.describeRequest(text)
-        : `etcd ${text}.`,
-  );
-  const spoken = expanded.has(row.key) ? row.diff : row.diff.slice(0, SPOKEN_LINES);
-  const more = row.diff.length - spoken.length;
-  const diff =
-    spoken.length === 0 ? [] : [`${texts.diff}:`, ...spoken, more > 0 ? texts.moreLines(more) : ''];
-  return [`${formatTime(row.at)}:`, row.sentence, ...messages, ...diff]
-    .join(' ')
-    .replace(/ +/g, ' ')
-    .trim();
 }

@@ -29,7 +29,7 @@ export async function buildSequenceFiles(
   await session.waitUntilComputed();
   const state = store.getState();
   const until = getQuestionHorizon(state) ?? state.instant.end.at;
-  const life = await session.query('objectLife', { id, until, hasStatusWrites: false });
+  const life = await session.query('objectLife', { id, until });
   const pods = [...state.instant.objects.values()].flatMap((object) =>
     object.kind === 'pod' ? object.name : [],
   );
@@ -42,7 +42,7 @@ export async function buildSequenceFiles(
       : []),
     ...(life.omittedWriteCount > 0 ? [texts.omitted(life.omittedWriteCount)] : []),
   ];
-  const { header, ...body } = layoutSequence(rows, { width: WIDTH, lang, expanded: new Set() });
+  const { header, ...body } = layoutSequence(rows, { width: WIDTH, lang });
   const shared = { className: '', caption: title, draw: drawMarks, scale: 1, onSelect() {} };
   const drawing = (
     <div style={{ display: 'grid', width: WIDTH }}>

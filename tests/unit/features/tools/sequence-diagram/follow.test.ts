@@ -64,7 +64,7 @@ const scaled = run(1, '20s', [
 ]);
 
 function follow(history: typeof killed, id: string, lang: Lang = 'en', until = history.endAt) {
-  const life = buildObjectLife(history, { id, until, hasStatusWrites: false });
+  const life = buildObjectLife(history, { id, until });
   return { life, rows: buildSequenceRows(life.steps, lang, []) };
 }
 
@@ -119,8 +119,6 @@ describe('the life of an object', () => {
     ]);
     expect(new Set(writes.map(({ revision }) => revision)).size).toBe(writes.length);
     expect(rows.flatMap(({ diff }) => diff).join()).not.toMatch(/managedFields|resourceVersion/);
-    const all = buildObjectLife(killed, { id: WEB, until: killed.endAt, hasStatusWrites: true });
-    expect(all.steps.length - life.steps.length).toBe(life.statusWriteCount);
   });
 
   it('gives away nothing after the given time, and is empty for an unknown object', () => {
@@ -160,14 +158,10 @@ describe('the life of an object', () => {
       );
   });
 
-  it.each([
-    [340, 'ko'],
-    [340, 'en'],
-    [1000, 'en'],
-  ] as const)('fits into %i px in %s', (width, lang) => {
+  it.each(['en', 'ko'] as const)('fits its width in %s', (lang) => {
+    const width = 1280;
     const { rows } = follow(killed, WEB, lang);
-    const expanded = new Set(rows.slice(0, 4).map(({ key }) => key));
-    const marks = layoutSequence(rows, { width, lang, expanded }).rows.flat();
+    const marks = layoutSequence(rows, { width, lang }).rows.flat();
     expect(new Set(marks.map(({ key }) => key)).size).toBe(marks.length);
     const ends = marks.flatMap((mark) => [
       mark.x + mark.width,
