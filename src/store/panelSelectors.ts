@@ -125,7 +125,7 @@ export function getOpenMapPanel(state: PanelState): Panel | null {
   return isMapTab(main, run.input.scenario) ? main : null;
 }
 
-/** A lab's scheduler opens on its decision, and a lesson with the placement figure keeps that. */
+/** A lab's scheduler opens on its filter results, and a lesson with the placement figure keeps that. */
 function isMapTab({ name, inside }: Panel, { lab, figure }: Scenario): boolean {
   // Their switches would get around a lab's rules.
   if (['gates', 'loops', 'provider'].includes(name)) return !lab;

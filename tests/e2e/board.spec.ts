@@ -15,15 +15,7 @@ test('the scheduler board explains a decision, by pointer and by keyboard', asyn
   const button = (name: string) =>
     page.locator('.opened').getByRole('button', { name }).and(page.locator('button'));
 
-  await test.step('the picture shows the pod’s needs, and explains a clicked node', async () => {
-    await expect(page.locator('[data-entity="needs tolerates maintenance"]')).toBeVisible();
-    await expect(page.locator('[data-entity=phase-Bind]')).toContainText('Bound to node-a3');
-    await page.locator('[data-entity="verdict-node-a1"]').first().press('Enter');
-    await expect(page.locator('.board footer')).toContainText('cpu: needs 1500m, 800m free');
-  });
-
   await test.step('each message fragment highlights as many nodes as it counts, and a node highlights its fragments', async () => {
-    await button('Filters').click();
     await button('Earlier attempt').click();
     // The board scrolls, which would move a row under the pointer.
     await page.mouse.move(0, 0);
@@ -69,7 +61,6 @@ for (const theme of ['light', 'dark', 'projector'] as const)
       test.slow();
       await openBoard(page, theme);
       const views = {
-        Decision: '[data-entity=phase-Filter]',
         Filters: '.ng-matrix',
         Topology: '.board-tree',
         Scoring: '.ng-brief',

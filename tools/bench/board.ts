@@ -5,7 +5,7 @@ import { traceFrames, withBrowserHarness } from './browser';
 import { type BenchResults, quantile, roundTo } from './measure';
 import { measureComputerSpeed } from './raft';
 
-const TABS = ['decision', 'matrix', 'topology', 'profiles'];
+const TABS = ['matrix', 'topology', 'profiles'];
 const WARM_UP = 6;
 const CHANGES = 20;
 
@@ -32,7 +32,7 @@ export function benchBoard({
       await page.waitForSelector('[data-entity^="verdict-"]');
       for (const tab of names.length === 0 ? TABS : names) {
         await page.evaluate(`showTab(${JSON.stringify(tab)})`);
-        await page.waitForSelector(TABS.indexOf(tab) > 0 ? '.ng-row' : 'svg');
+        await page.waitForSelector('.ng-row');
         if (tab === 'topology') await page.getByRole('rowheader').first().click();
         await change(1, WARM_UP);
         // A trace ends within its last frame, so make one extra change. Half of the small changes

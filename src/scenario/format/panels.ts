@@ -234,9 +234,8 @@ const zonesPanel = definePanel({
 const schedulerBoardPanel = definePanel({
   name: 'scheduler',
   inside: 'scheduler',
-  tabTitle: { en: 'Decision', ko: '결정' },
+  tabTitle: { en: 'Filters', ko: '필터' },
   tabs: [
-    { title: { en: 'Filters', ko: '필터' }, values: ['matrix', 'topology'] },
     { title: { en: 'Scoring', ko: '스코어링' }, values: ['scoring', 'profiles'] },
     { title: { en: 'Queue', ko: '큐' }, values: ['queue'] },
   ],

@@ -6,7 +6,7 @@ import { apiServerLevelTexts } from '../../../src/views/levels/apiserver/apiServ
 import { controllerLevelTexts } from '../../../src/views/levels/controller/controllerTexts';
 import { memberLevelTexts } from '../../../src/views/levels/member/memberTexts';
 import { replicaLevelTexts } from '../../../src/views/levels/replica/replicaTexts';
-import { decisionTexts } from '../../../src/views/scheduler/decision/decisionTexts';
+import { topologyTexts } from '../../../src/views/scheduler/lesson-placement/topologyTexts';
 import { schedulerLevelTexts } from '../../../src/views/scheduler/node-columns/schedulerTexts';
 
 test.each([
@@ -55,19 +55,10 @@ test('responses have the reason phrases of HTTP', () => {
 });
 
 test.each([
-  [1, 1, 0, ['1 of 1 node fits', '']],
-  [1, 3, 0, ['1 of 3 nodes fits', '']],
-  [2, 3, 1, ['2 of 3 nodes fit', '1 more not checked']],
-])('a filter that passes %i of %i nodes and skips %i says %j', (feasible, all, skipped, lines) => {
-  expect(decisionTexts.en.filtered(feasible, all, skipped)).toEqual(lines);
-  expect(decisionTexts.ko.filtered(feasible, all, skipped)[1] === '').toBe(skipped === 0);
-});
-
-test.each([
   ['', 'Same node as db', 'No other db on its node', '노드'],
   ['zone', 'Same zone as db', 'No other db in its zone', '영역'],
 ])('affinity in the domain "%s" is put into words', (domain, near, apart, koreanDomain) => {
-  const { en, ko } = decisionTexts;
+  const { en, ko } = topologyTexts;
   expect([en.near('db', domain), en.apart('db', domain)]).toEqual([near, apart]);
   for (const text of [ko.near('db', domain), ko.apart('db', domain)])
     expect(text).toContain(koreanDomain);

@@ -16,14 +16,13 @@ import type { Pod } from '../../../sim/kube/api/types';
 import { formatSelection } from '../../../store/selection';
 import { changeView, select } from '../../../store/store';
 import { formatRunTime } from '../../../worker/lessons/narration';
-import { DecisionTab } from '../decision/DecisionTab';
 import { MatrixTab, ProfilesTab, ScoringTab, TopologyTab } from './BoardTabs';
 import { boardTexts, formatPodName } from './boardTexts';
 import { QueueStrip } from './QueueStrip';
 
-/** Any other value of `tab` opens the picture. */
+/** Any other value of `tab` opens the matrix. */
 const TABS = ['matrix', 'scoring', 'queue', 'topology', 'profiles'] as const;
-type Tab = (typeof TABS)[number] | 'decision';
+type Tab = (typeof TABS)[number];
 /** Two views that share a tab link to each other. */
 const SIBLINGS: Partial<Record<Tab, keyof typeof boardTexts.en.tabs>> = {
   matrix: 'topology',
@@ -34,9 +33,8 @@ const SIBLINGS: Partial<Record<Tab, keyof typeof boardTexts.en.tabs>> = {
 /** Resolution at which countdowns follow the clock. */
 const COUNTDOWN_TICK_MICROS = 100_000;
 
-export default function BoardPanel(props: PanelProps) {
+export default function BoardPanel({ instant }: PanelProps) {
   const isCompared = useIsCompared();
-  const { instant, size, variant } = props;
   const lang = useOrreryState(({ view }) => view.lang);
   const labels = boardTexts[lang];
   const [chosenPod, onChoose] = useChosenPod();
@@ -44,7 +42,7 @@ export default function BoardPanel(props: PanelProps) {
   const board = usePanelQuery('schedulingBoard', { pod: chosenPod, search });
   const requested = useOrreryState(({ view }) => TABS.find((name) => name === view.tab));
   // Only the active branch can be reconfigured.
-  const tab: Tab = requested === 'scoring' && isCompared ? 'matrix' : (requested ?? 'decision');
+  const tab: Tab = requested === 'scoring' && isCompared ? 'matrix' : (requested ?? 'matrix');
   // Unless an earlier attempt is pinned, the board follows each new one.
   const [pinnedEvent, onPin] = useState<number>();
   if (board === undefined) return <section className="board" data-busy />;
@@ -52,9 +50,8 @@ export default function BoardPanel(props: PanelProps) {
   const pinnedIndex = attempts.findIndex(({ event }) => event === pinnedEvent);
   const index = pinnedIndex < 0 ? attempts.length - 1 : pinnedIndex;
   const tabProps = { pod: pod ? getObjectKey(pod) : '', event: attempts[index]?.event, lang };
-  const style = tab === 'decision' && variant !== 'article' ? { height: size.height } : undefined;
   return (
-    <section className="board" aria-label={labels.title} style={style}>
+    <section className="board" aria-label={labels.title}>
       {pod && <BoardHead {...{ board, pod, tab, index, lang, onChoose, onSearch, onPin }} />}
       {pod?.status.phase === 'Failed' && pod.status.reason && (
         <p className="board-note">
@@ -63,8 +60,12 @@ export default function BoardPanel(props: PanelProps) {
           <span className="mono">{pod.status.message}</span>
         </p>
       )}
-      {tab === 'decision' && (
-        <DecisionTab {...props} board={board} attempt={attempts[index]} lang={lang} />
+      {pod && !pod.spec.nodeName && !board.isSchedulerWorking && (
+        <p className="board-note">
+          {board.hasScheduler
+            ? labels.noWorkingScheduler
+            : labels.noSuchScheduler(getSchedulerName(pod.spec))}
+        </p>
       )}
       {tab === 'matrix' && (
         <MatrixTab {...tabProps} isBrief={isCompared} previousEvent={attempts[index - 1]?.event} />

@@ -138,7 +138,7 @@ export function ScoreTable({ score, uniformPlugins, lang }: ScoreProps & { reado
 }
 
 /** Explains the raw score with the plugin's operands. Returns '' if there is nothing to explain. */
-export function formatScoreFormula({ plugin, operands = [] }: PluginScore, lang: Lang): string {
+function formatScoreFormula({ plugin, operands = [] }: PluginScore, lang: Lang): string {
   type Operand = (typeof operands)[number];
   const labels = matrixTexts[lang].formula;
   const formatEach = (format: (operand: Operand) => unknown, separator = ', ') =>

@@ -1,9 +1,7 @@
 /** The kit's items for pods that the board knows only by key. */
 
 import type { SchedulingBoard } from '../../../sim/cluster/inspection/scheduler/boardQueries';
-import { getObjectKey } from '../../../sim/kube/api/api';
-import type { Pod } from '../../../sim/kube/api/types';
-import { getStoredPodState, getWorkloadTone, shortenPodNames } from '../../../viz/kit/describePods';
+import { getWorkloadTone, shortenPodNames } from '../../../viz/kit/describePods';
 import type { PodItem } from '../../../viz/kit/pod';
 import { formatPodName } from './boardTexts';
 
@@ -27,10 +25,4 @@ export function createPodDescriber({ choices, queues, unowned }: SchedulingBoard
       state: 'pending',
     };
   };
-}
-
-export function describeChosenPod(board: SchedulingBoard, pod: Pod): PodItem {
-  const item = createPodDescriber(board)(getObjectKey(pod));
-  const status = pod.metadata.deletionTimestamp ? 'Terminating' : (pod.status.phase ?? 'Pending');
-  return { ...item, state: getStoredPodState(pod), status };
 }

@@ -42,9 +42,8 @@ export const boardTexts = {
     changesSince: ({ came, went, turned }: Changes) =>
       `Since the previous attempt: ${joinNonEmpty(came && `${formatNodeCount(came)} added`, went && `${formatNodeCount(went)} removed`, turned && `verdicts changed on ${formatNodeCount(turned)}`) || 'no verdict has changed'}.`,
     priority: (value: number) => `priority ${value}`,
-    prefers: (what: string) => `prefers ${what}`,
-    tolerates: (what: string) => `tolerates ${what}`,
-    spread: (key: string, skew: number) => `spread by ${key}, maxSkew ${skew}`,
+    noWorkingScheduler: 'No scheduler is working.',
+    noSuchScheduler: (name: string) => `No scheduler is named ${name}.`,
     queueTitle: (name: string) => `Queue of ${name}`,
     idle: 'This scheduler is stopped or is not the leader, so it tries no pods.',
     lanes: {
@@ -120,9 +119,8 @@ export const boardTexts = {
     changesSince: ({ came, went, turned }: Changes) =>
       `이전 시도 이후: ${joinNonEmpty(came && `노드 ${came}개 추가`, went && `노드 ${went}개 삭제`, turned && `노드 ${turned}개의 판정이 바뀜`) || '바뀐 판정 없음'}.`,
     priority: (value: number) => `우선순위 ${value}`,
-    prefers: (what: string) => `${what} 선호`,
-    tolerates: (what: string) => `${what} 톨러레이션`,
-    spread: (key: string, skew: number) => `${key}별 분산, maxSkew ${skew}`,
+    noWorkingScheduler: '동작 중인 스케줄러가 없어요.',
+    noSuchScheduler: (name: string) => `이름이 ${name}인 스케줄러가 없어요.`,
     queueTitle: (name: string) => `${name}의 큐`,
     idle: '멈췄거나 리스가 없어서 아무 파드도 시도하지 않아요.',
     lanes: {

@@ -5,11 +5,11 @@ import type { PlacementPod } from '../../../sim/cluster/inspection/scheduler/pla
 import type { Point } from '../../../viz/geometry';
 import type { Paragraph } from '../../../viz/kit/note';
 import type { Mark } from '../../../viz/marks';
-import { listRules, type Rule } from '../decision/podRequirements';
 import type { PlacementContext } from './placementContext';
 import { isUnscheduled } from './placementContext';
 import { layoutNote } from './placementItems';
 import { formatCpu } from './placementTexts';
+import { listRules, type Rule } from './podRules';
 
 /** The `needs` layer has one list of all that is required, and `rules` has each rule by its kind. */
 export function layoutRules(

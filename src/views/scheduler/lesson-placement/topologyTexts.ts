@@ -22,6 +22,9 @@ const en = {
     required: (peer: string, domain: string) => [`Only ${peer}’s ${domain}`, 'Only here'],
     preferred: (peer: string, domain: string) => [`Prefers ${peer}’s ${domain}`, 'Preferred'],
   },
+  near: (app: string, domain: string) => `Same ${domain || 'node'} as ${app}`,
+  apart: (app: string, domain: string) =>
+    `No other ${app} ${domain ? `in its ${domain}` : 'on its node'}`,
   domainHint: (pods: string, label: string) => `The rule selects ${pods}, in the area ${label}.`,
   existingPodHint: (pods: string, label: string) =>
     `The rule of ${pods} keeps the new pod out of the area ${label}.`,
@@ -82,6 +85,8 @@ const ko: typeof en = {
     required: (peer, domain) => [`${peer} 파드의 ${domain}에만`, '여기에만'],
     preferred: (peer, domain) => [`되도록 ${peer} 파드의 ${domain}에`, '되도록 여기에'],
   },
+  near: (app, domain) => `${app} 파드와 같은 ${domain.replace(/^zone$/, '영역') || '노드'}`,
+  apart: (app, domain) => `다른 ${app} 파드가 없는 ${domain.replace(/^zone$/, '영역') || '노드'}`,
   domainHint: (pods, label) => `규칙이 가리키는 ${pods} 파드가 ${label} 범위에 있어요.`,
   existingPodHint: (pods, label) =>
     `${pods} 파드의 규칙 때문에 새 파드는 ${label} 범위에 못 들어가요.`,

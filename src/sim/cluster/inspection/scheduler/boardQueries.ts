@@ -53,7 +53,6 @@ export interface SchedulingBoard {
   readonly hasScheduler: boolean;
   /** One of the pod's schedulers is running and leads. */
   readonly isSchedulerWorking: boolean;
-  readonly isBinding: boolean;
   /** Oldest first. */
   readonly attempts: readonly AttemptRef[];
   /** Unscheduled pods first. */
@@ -174,9 +173,6 @@ export function buildBoard(
     pod: shown?.pod ?? null,
     hasScheduler: owners.length > 0,
     isSchedulerWorking: owners.some(isWorking),
-    isBinding: owners.some(({ bindings }) =>
-      [...bindings.values()].some(({ queued }) => getObjectKey(queued.pod) === shown?.key),
-    ),
     choices: truncateList(matching, MAX_POD_CHOICES, ({ key, node }) => ({ key, node })),
     pods: pods.length,
     queues: getActiveSchedulers(schedulers).map(buildQueueView),

@@ -29,8 +29,6 @@ export interface MatrixView extends Omit<SchedulingReview, 'nodes' | 'messagePar
   readonly evaluated: number;
   /** Number of evaluated nodes that are feasible. */
   readonly feasible: number;
-  /** The nodes that are not feasible, by reason. `first` is an index into `names`. */
-  readonly groups: readonly { readonly first: number; readonly count: number }[];
   /** See `findUniformScorePlugins`. */
   readonly uniformPlugins: readonly string[];
   readonly hasZones: boolean;
@@ -87,7 +85,6 @@ export function buildMatrixView(
     order: Uint32Array.from(nodes, ({ name }) => rowIndexes.get(name) ?? 0),
     evaluated: countRows(({ wasAsked }) => wasAsked),
     feasible: countRows(({ wasAsked, refusals }) => wasAsked && refusals.length === 0),
-    groups: groupByReason(rows, review.preemption?.node),
     uniformPlugins: findUniformScorePlugins(nodes),
     hasZones: rows.some(({ zone }) => zone !== ''),
     maxNameLength: getMaxNameLength(rows),
@@ -97,19 +94,6 @@ export function buildMatrixView(
       turned: countRows(({ changed }) => changed.length > 0),
     },
   };
-}
-
-/** Nodes that were not evaluated form one group, and so does the nominated node. */
-function groupByReason(rows: readonly MatrixRow[], nominated = ''): MatrixView['groups'] {
-  const groups = new Map<string, { first: number; count: number }>();
-  for (const [first, { name, wasAsked, refusals }] of rows.entries()) {
-    const reason = name === nominated ? name : wasAsked ? refusals[0]?.reasons.join() : '';
-    if (reason === undefined) continue;
-    const group = groups.get(reason) ?? { first, count: 0 };
-    group.count += 1;
-    groups.set(reason, group);
-  }
-  return [...groups.values()];
 }
 
 /**

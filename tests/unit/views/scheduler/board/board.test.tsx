@@ -1,12 +1,9 @@
 import fc from 'fast-check';
 import { act, type ReactNode } from 'react';
-import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { formatResourceAmount } from '../../../../../src/explain/refusalTexts';
-import { type Orrery, OrreryContext } from '../../../../../src/hooks/useOrrery';
 import { readDocument } from '../../../../../src/scenario/read/readDocument';
-import { sumBy } from '../../../../../src/sim/base/kernel/lists';
 import {
   buildMatrixView,
   getFilterOutcome,
@@ -28,7 +25,6 @@ import { applyProfileChanges } from '../../../../../src/sim/control-plane/schedu
 import type { SchedulingReview } from '../../../../../src/sim/control-plane/scheduler/types';
 import { toMilliValue, toWholeUnits } from '../../../../../src/sim/kube/api/quantity';
 import type { KubeObject, Pod } from '../../../../../src/sim/kube/api/types';
-import { createOrreryStore } from '../../../../../src/store/store';
 import { describeCell } from '../../../../../src/views/scheduler/board/describeMatrix';
 import {
   FailedMessage,
@@ -36,13 +32,6 @@ import {
 } from '../../../../../src/views/scheduler/board/FailedMessage';
 import { Matrix } from '../../../../../src/views/scheduler/board/Matrix';
 import { QueueStrip } from '../../../../../src/views/scheduler/board/QueueStrip';
-import { DecisionTab } from '../../../../../src/views/scheduler/decision/DecisionTab';
-import {
-  type Decision,
-  listLanes,
-} from '../../../../../src/views/scheduler/decision/describeAttempt';
-import { layoutDecision } from '../../../../../src/views/scheduler/decision/layoutDecision';
-import { listPodRequirements } from '../../../../../src/views/scheduler/decision/podRequirements';
 import { InProcessPlayer } from '../../../../../src/worker/inProcessPlayer';
 import { BOARD_SCENARIO, createBoardPod } from '../../../../support/boardScenario';
 import { schedulerWorlds, ZONE } from '../../../../support/schedulerWorlds';
@@ -85,18 +74,6 @@ async function loadPlayer(document: object) {
     return player.query('schedulingBoard', { pod, search: '' });
   };
   return { player, boardAt };
-}
-
-function readPicture(decision: Omit<Decision, 'lang'>): string {
-  const { marks } = layoutDecision({
-    ...decision,
-    lang: 'en',
-    nodeNames: [],
-    width: 700,
-    height: 400,
-  });
-  expect(new Set(marks.map(({ key }) => key)).size).toBe(marks.length);
-  return marks.flatMap(({ texts = [] }) => texts.map(({ text }) => text)).join(' ');
 }
 
 function mount(drawing: ReactNode): HTMLElement {
@@ -157,9 +134,7 @@ describe('in random worlds', () => {
         );
         for (const lang of ['en', 'ko'] as const) {
           const said = cells.map(({ row, at }) => describeCell({ matrix, row, lang }, at));
-          expect([...said, ...listPodRequirements(pod, lang).keys()].join('\n')).not.toMatch(
-            /undefined|NaN|node\(s\)|^$/m,
-          );
+          expect(said.join('\n')).not.toMatch(/undefined|NaN|node\(s\)|^$/m);
         }
       }),
     );
@@ -254,62 +229,6 @@ describe('in a run', () => {
     await boardAt(8);
     const rows = toArray((await player.query('schedulingMatrix', { pod }))?.rows);
     expect(rows.find(({ name }) => name === 'node-a3')?.refusals).toEqual([]);
-  });
-
-  test('the picture says why no node was found, and then why this one', async () => {
-    const { boardAt, player } = await run;
-    const read = async (seconds: number, key: string, index = -1) => {
-      const board = await boardAt(seconds, key);
-      const attempt = board.attempts.at(index);
-      const matrix = await player.query('schedulingMatrix', { pod: key, event: attempt?.event });
-      return readPicture({ board, attempt, matrix });
-    };
-    expect(await read(0, '')).toContain('No pod yet');
-    expect(await read(8, pod, 0)).toContain('Bound later');
-    expect(await read(6, pod)).toMatch(/0 of \d nodes fit.*stays Pending.*needs 1500m, 800m free/);
-    expect(await read(8, pod)).toMatch(/Bound to node-a3.*tolerates maintenance/);
-    expect(await read(8, 'default/mailer')).toMatch(/named typo(?!.*(Fits|nodes fit))/);
-  });
-
-  test("the picture keeps an attempt until the next one's results arrive", async () => {
-    const { boardAt, player } = await run;
-    const boards = [await boardAt(6, pod), await boardAt(8, pod)];
-    const replies: (() => void)[] = [];
-    const query: Orrery['session']['query'] = async (name, request) => {
-      await new Promise<void>((resolve) => replies.push(resolve));
-      return player.query(name, request);
-    };
-    const orrery = { store: createOrreryStore(), session: { query } } as Orrery;
-    orrery.store.setState({ runId: 1, playback: { state: 'paused' } });
-    const box = document.createElement('div');
-    const root = createRoot(box);
-    onTestFinished(() => root.unmount());
-    const show = (board = expect.fail('no board') as (typeof boards)[number]) =>
-      flushSync(() =>
-        root.render(
-          <OrreryContext value={orrery}>
-            <DecisionTab
-              {...{ board, attempt: board.attempts.at(-1), lang: 'en', variant: 'study' }}
-              instant={{ objects: new Map(), at: 8e6 }}
-              size={{ width: 900, height: 600 }}
-            />
-          </OrreryContext>,
-        ),
-      );
-    const isBusy = () => box.firstElementChild?.getAttribute('data-busy');
-    const reply = () =>
-      vi.waitFor(() => {
-        replies.shift()?.();
-        expect(isBusy()).toBe('false');
-      }, 10_000);
-    show(boards[0]);
-    await reply();
-    const failed = box.textContent;
-    expect(failed).toContain('FailedScheduling');
-    show(boards[1]);
-    expect([isBusy(), box.textContent]).toEqual(['true', failed]);
-    await reply();
-    expect(box.textContent).not.toContain('FailedScheduling');
   });
 
   test('a backoff counts down, and a new pod of the same name inherits no attempts', async () => {
@@ -413,14 +332,5 @@ describe('among 600 nodes', () => {
       ];
     });
     expect(counted).toEqual([200, 400, 600].map((count) => [count, count]));
-  });
-
-  test('a few lanes account for every node, and their points add up', () => {
-    const matrix = buildMatrixView(reviewScheduling(profile, found.pod, found.snapshot));
-    const lanes = listLanes(matrix, { maxLanes: 8, maxTerms: 2 }, 'en');
-    expect(lanes.map(({ title }) => title).slice(4)).toEqual(['Fits', 'Cordoned', 'Not checked']);
-    expect(sumBy(lanes, ({ count }) => count)).toBe(600);
-    for (const { terms = [], row } of lanes.slice(0, 4))
-      expect(sumBy(terms.slice(0, -1), ({ points }) => points)).toBe(row.score?.total);
   });
 });

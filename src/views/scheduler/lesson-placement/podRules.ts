@@ -1,9 +1,7 @@
-/** What a pod requires of a node. */
+/** Puts a pod's node selector and affinities into words. */
 
-import { formatResourceAmount, refusalTexts, shortenLabelKey } from '../../../explain/refusalTexts';
+import { refusalTexts, shortenLabelKey } from '../../../explain/refusalTexts';
 import type { Lang } from '../../../i18n/text';
-import type { ByPlugin } from '../../../sim/control-plane/scheduler/plugins';
-import { getPodRequests } from '../../../sim/kube/api/helpers/podRequests';
 import { toRequirements } from '../../../sim/kube/api/labelSelectors';
 import type {
   NodeSelectorTerm,
@@ -13,52 +11,7 @@ import type {
   Requirement,
 } from '../../../sim/kube/api/types';
 import type { Paragraph } from '../../../viz/kit/note';
-import { boardTexts } from '../board/boardTexts';
-import { decisionTexts } from './decisionTexts';
-
-/** Returns each requirement as a short text, mapped to the plugin that checks it. */
-export function listPodRequirements(pod: Pod, lang: Lang): ReadonlyMap<string, string> {
-  const labels = boardTexts[lang];
-  const { spec } = pod;
-  const listLines = (subject: 'node' | 'pod') =>
-    listRules(pod, lang)
-      .filter(({ title }) => title.startsWith(subject))
-      .flatMap(({ lines, phase }) =>
-        lines.map(([text]) => (phase === 'score' ? labels.prefers(text) : text)),
-      );
-  const byPlugin: ByPlugin<'filter' | 'postFilter', readonly string[]> = {
-    NodeResourcesFit: Object.entries(getPodRequests(pod).requests).map(
-      ([resource, amount]) => `${resource}: ${formatResourceAmount(resource, amount)}`,
-    ),
-    NodeAffinity: listLines('node'),
-    TaintToleration: (spec.tolerations ?? [])
-      // Admission adds these two tolerations to every pod.
-      .filter(
-        ({ key = '', effect }) =>
-          effect !== 'NoExecute' || !/^node\.kubernetes\.io\/(not-ready|unreachable)$/.test(key),
-      )
-      .map(({ key, value }) =>
-        labels.tolerates(shortenLabelKey(key || '*') + (value ? `=${value}` : '')),
-      ),
-    NodePorts: spec.containers.flatMap(({ ports = [] }) =>
-      ports.map(({ hostPort }) => (hostPort ? `hostPort ${hostPort}` : '')),
-    ),
-    VolumeBinding: (spec.volumes ?? []).map(({ persistentVolumeClaim: claim }) =>
-      claim instanceof Object && 'claimName' in claim ? `pvc ${claim.claimName}` : '',
-    ),
-    PodTopologySpread: (spec.topologySpreadConstraints ?? []).map((constraint) => {
-      const text = labels.spread(shortenLabelKey(constraint.topologyKey), constraint.maxSkew);
-      return constraint.whenUnsatisfiable === 'DoNotSchedule' ? text : labels.prefers(text);
-    }),
-    InterPodAffinity: listLines('pod'),
-    DefaultPreemption: [spec.priority ? labels.priority(spec.priority) : ''],
-  };
-  return new Map(
-    Object.entries(byPlugin).flatMap(([plugin, texts]) =>
-      texts.filter((text) => text !== '').map((text) => [text, plugin] as const),
-    ),
-  );
-}
+import { topologyTexts } from './topologyTexts';
 
 export interface Rule {
   readonly title: string;
@@ -71,7 +24,7 @@ const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution';
 
 /** The pod's selector and affinities, by field. */
 export function listRules({ spec }: Pod, lang: Lang): Rule[] {
-  const labels = decisionTexts[lang];
+  const labels = topologyTexts[lang];
   const formatNodeTerm = ({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm) =>
     formatRequirements([...matchExpressions, ...matchFields]);
   const { nodeAffinity, podAffinity, podAntiAffinity } = spec.affinity ?? {};
