@@ -114,7 +114,7 @@ test('the scheduler’s picture adds a node, and a score unfolds into its plugin
   await getHandle(page, 'increase/shop').click();
   await stepUntil(page, '›');
   await find(page, '[data-entity^="verdict/"]:has-text("›")').click();
-  await expect(page.getByRole('table')).toContainText('NodeResourcesFit');
+  await expect(find(page, '[data-entity$="/NodeResourcesFit"]').first()).toContainText('Resources');
 });
 
 test('Bob’s request stops at its gate, until a switch lets it through', async ({ page }) => {

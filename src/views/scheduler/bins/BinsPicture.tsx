@@ -20,12 +20,11 @@ import { highlightMarks } from '../../../viz/marks';
 import type { HandleEvent } from '../../../viz/useHandles';
 import { readUsersVerdict } from '../../map/usersLine';
 import { listClusterCpuChoices, listMemoryChoices } from './binsControls';
-import { type BinsInput, hasReached, readCluster } from './binsModel';
+import { type BinsInput, readCluster } from './binsModel';
 import { applyCaption, blendBins, getCaptionPhases, getMotionShare } from './binsMotion';
 import { binsTexts } from './binsTexts';
 import { getNextPodName, POD_RULES, type PodRule } from './draftPod';
 import { fitBins, getNodePage, layoutSchedulerBins } from './layoutSchedulerBins';
-import { ScoreTable } from './ScoreTable';
 
 const DEFAULT_CPUS = 2;
 
@@ -81,11 +80,14 @@ export function BinsPicture({ instant, size: box, variant }: PanelProps) {
   const { attempt } = subject;
   const [fromPhase, phase] = getCaptionPhases(caption);
   const { scale, size } = fitBins(box, openedFontSize ?? getMinLabelSize(box, variant));
+  const isScoreSelected =
+    attempt?.verdicts.some(({ node, score }) => score && selection === `verdict/${node}`) === true;
   const input = useStableValue<BinsInput>({
     ...subject,
     phase,
     draft: { name, cpus, gibibytes, rules },
     isChoosingRule,
+    isScoreUnfolded: isScoreSelected || selection?.startsWith('points/') === true,
     users,
     hasCards,
     isOpened: openedFontSize !== null,
@@ -132,10 +134,6 @@ export function BinsPicture({ instant, size: box, variant }: PanelProps) {
 
   // Pods and nodes have a card in Inspect.
   const hasCard = instant.objects.get(selection ?? '') !== undefined;
-  const scores = hasReached(input, 'score')
-    ? attempt?.verdicts.flatMap(({ score }) => score ?? [])
-    : [];
-  const isUnfolded = scores?.some(({ node }) => selection === `verdict/${node}`) === true;
   return (
     <div className="bins">
       <Drawing
@@ -154,16 +152,9 @@ export function BinsPicture({ instant, size: box, variant }: PanelProps) {
         onPointerUp={() => setSelection(null)}
       >
         {!hasCard &&
-          !isUnfolded &&
+          !isScoreSelected &&
           to.find(({ target }) => target?.entity === selection)?.target?.label}
       </p>
-      {scores && isUnfolded && (
-        <ScoreTable
-          {...{ scores, lang }}
-          fontSize={12 * scale}
-          onClose={() => setSelection(null)}
-        />
-      )}
     </div>
   );
 }

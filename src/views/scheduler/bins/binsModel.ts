@@ -71,6 +71,8 @@ export interface BinsInput {
   /** Whether the application's users are served. If set, this status replaces the settings. */
   readonly users?: UsersVerdict | undefined;
   readonly isChoosingRule: boolean;
+  /** Each plugin's points are shown below the verdicts. */
+  readonly isScoreUnfolded?: boolean;
   /** A node to keep in view, if not all fit. */
   readonly nodeInView: string;
   /** The canvas size before scaling. */

@@ -12,6 +12,7 @@ import { splitRow } from '../../../viz/stack';
 import { createPowerHandle } from '../clusterHandles';
 import { MIN_WIDTH_FOR_POWER, type NodeColumn } from '../node-columns/layoutNodeColumns';
 import type { PodBlock } from '../node-columns/podBlock';
+import { verdictTexts } from '../node-columns/verdictTexts';
 import {
   type BinNode,
   type BinsInput,
@@ -36,14 +37,15 @@ export function buildColumn(input: BinsInput, node: BinNode): NodeColumn {
   const placed = input.cluster.pods.filter(
     (pod) => pod.node === node.name && !isWaiting(input, pod),
   );
-  const memory = { requested: sum(placed, (pod) => pod.memoryBytes), total: node.memoryBytes };
+  const requested = sum(placed, (pod) => pod.memoryBytes);
+  const memory = { resource: 'memory', requested, total: node.memoryBytes } as const;
   return {
     node,
     pods: placed.map((pod) => toPlacedBlock(input, pod, node)),
     hasHandles: true,
     isJoining: node.isJoining,
     isAvoided: node.softTaints.length > 0,
-    ...(showsMemory(input) && { memory }),
+    gauges: showsMemory(input) && memory.total > 0 ? [memory] : [],
   };
 }
 
@@ -129,7 +131,7 @@ function layoutToggles({ lang, draft, cluster }: BinsInput, node: BinNode, row: 
   const uncordon = {
     id: `uncordon/${name}`,
     isSolid: true,
-    text: row.width < MIN_WIDTH_FOR_POWER ? texts.shortCauses.cordon : texts.cordoned,
+    text: row.width < MIN_WIDTH_FOR_POWER ? verdictTexts[lang].shortCauses.cordon : texts.cordoned,
     label: `${texts.cordoned}: ${texts.uncordon(name)}`,
     action: { do: 'uncordon', node: name },
   };

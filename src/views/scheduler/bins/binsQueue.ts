@@ -1,20 +1,21 @@
 /** Draws the scheduler's queue of Pending pods, as a band above the nodes in BinsPicture.tsx. */
 
+import type { Lang } from '../../../i18n/text';
 import type { PodView } from '../../../sim/cluster/inspection/apiserver/objectViews';
 import { DEFAULT_SCHEDULER } from '../../../sim/control-plane/scheduler/schedulerConfig';
 import { type Area, clamp, getCenter } from '../../../viz/geometry';
-import { createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
-import { type Mark, markText } from '../../../viz/marks';
+import type { Mark } from '../../../viz/marks';
 import { splitRow, splitStack } from '../../../viz/stack';
-import { measureText, truncateText } from '../../../viz/text';
+import { measureText } from '../../../viz/text';
 import { createPowerHandle } from '../clusterHandles';
 import { createPodBlockMark } from '../node-columns/podBlock';
+import { createEmptySlot, createQueueBand, QUEUE_PADDING } from '../node-columns/queueBand';
 import { schedulerLevelTexts } from '../node-columns/schedulerTexts';
+import { verdictTexts } from '../node-columns/verdictTexts';
 import { type BinsInput, getShortName, isWaiting, toBlock } from './binsModel';
-import { type BinsTexts, binsTexts } from './binsTexts';
+import { binsTexts } from './binsTexts';
 
-const PADDING = 4;
 const SLOT_WIDTH = { min: 148, max: 164 };
 const POWER_SPACE = 28;
 const TITLE_WIDTH = 104;
@@ -38,24 +39,25 @@ export function layoutQueue(input: BinsInput, band: Area): Mark[] {
     ...(first ? [first] : unstored),
     ...cluster.pods.filter(({ id, node }) => node === '' && id !== firstId),
   ];
-  const [, row] = splitStack(band, [PADDING, {}, PADDING]);
+  const [, row] = splitStack(band, [QUEUE_PADDING, {}, QUEUE_PADDING]);
   const [, room, power] = splitRow(row, [
-    PADDING,
+    QUEUE_PADDING,
     {},
-    cluster.isSchedulerOff === null ? PADDING : POWER_SPACE,
+    cluster.isSchedulerOff === null ? QUEUE_PADDING : POWER_SPACE,
   ]);
   const space = room.width - measureText(texts.morePods(pods.length), 12, 'strong');
-  const preferred = clamp(Math.floor(space / 2) - PADDING, SLOT_WIDTH.min, SLOT_WIDTH.max);
-  const slotWidth = Math.min(preferred, pods.length > 1 ? space - PADDING : room.width);
-  const capacity = Math.max(1, Math.floor(space / (slotWidth + PADDING)));
+  const preferred = clamp(Math.floor(space / 2) - QUEUE_PADDING, SLOT_WIDTH.min, SLOT_WIDTH.max);
+  const slotWidth = Math.min(preferred, pods.length > 1 ? space - QUEUE_PADDING : room.width);
+  const capacity = Math.max(1, Math.floor(space / (slotWidth + QUEUE_PADDING)));
   const shown = pods.slice(0, capacity);
-  const slots = splitRow(room, [...shown.map(() => slotWidth), {}], { gap: PADDING });
+  const slots = splitRow(room, [...shown.map(() => slotWidth), {}], { gap: QUEUE_PADDING });
   const marks = shown.map((pod, i) => {
     const slot = slots[i] ?? room;
-    if (!('id' in pod)) return layoutEmptySlot('arriving', texts.arriving(pod.name), slot);
+    if (!('id' in pod))
+      return createEmptySlot({ id: 'arriving' }, [texts.arriving(pod.name)], slot);
     return isWaiting(input, pod)
       ? layoutWaitingPod(input, pod, slot)
-      : layoutEmptySlot(`left/${pod.id}`, `${getShortName(pod)} → ${pod.node}`, slot);
+      : createEmptySlot({ id: `left/${pod.id}` }, [`${getShortName(pod)} → ${pod.node}`], slot);
   });
   const at = { x: (slots.at(-1) ?? room).x, y: getCenter(band).y };
   const others = pods.slice(capacity).map(({ name }) => name);
@@ -93,15 +95,9 @@ function layoutBand(
     ...(isOpened ? [] : ['kube-scheduler']),
     ...(isSchedulerDown ? [texts.notWorking] : strategy),
   ];
-  const top = (band.height - 14 * (lines.length - 1)) / 2;
   const item = { id: 'queue', entity: scheduler?.id ?? 'queue', label: texts.schedulerLabel };
-  return createKitMark('box', item, isSchedulerDown ? 'fail' : 'scheduler', band, {
-    body: { radius: 8, fill: 'wash', stroke: 'tone', ...(isSchedulerDown && { dash: '5 3' }) },
-    texts:
-      titleEnd !== null
-        ? lines.map((line, i) => markText(line, titleEnd, top + 14 * i, 12, 'right strong tone'))
-        : [],
-  });
+  const title = titleEnd === null ? { title: [], titleEnd: 0 } : { title: lines, titleEnd };
+  return createQueueBand({ ...item, ...title, tone: isSchedulerDown ? 'fail' : 'scheduler' }, band);
 }
 
 function layoutWaitingPod(input: BinsInput, pod: PodView, slot: Area): Mark {
@@ -109,7 +105,7 @@ function layoutWaitingPod(input: BinsInput, pod: PodView, slot: Area): Mark {
   const isInAttempt = pod.id === attempt?.podId && phase !== 'done';
   const queued = cluster.scheduler?.queue.find((item) => item.pod === pod.id);
   const message = isInAttempt ? '' : (queued?.message ?? '');
-  const note = describeWait(message, binsTexts[lang]);
+  const note = describeWait(message, lang);
   const block = { ...toBlock(pod, lang, message), state: 'pending', notes: [note] } as const;
   const mark = createPodBlockMark(block, slot);
   if (message === '') return { ...mark, body: { ...mark.body, fill: 'tint' } };
@@ -120,19 +116,11 @@ function layoutWaitingPod(input: BinsInput, pod: PodView, slot: Area): Mark {
   };
 }
 
-function describeWait(message: string, texts: BinsTexts): string {
+function describeWait(message: string, lang: Lang): string {
   const reasons = /available: (.*?)\.(?: |$)/.exec(message)?.[1]?.split(', ');
   if (reasons === undefined) return 'Pending';
   const cause = CAUSE_PATTERNS.find(([, pattern]) => reasons.every((text) => pattern.test(text)));
-  const reason = cause ? texts.causes[cause[0]] : texts.fitsNowhere;
+  const reason = cause ? verdictTexts[lang].causes[cause[0]] : binsTexts[lang].fitsNowhere;
   const text = `Pending: ${reason}`;
   return measureText(text, 12) <= SLOT_WIDTH.min - 10 ? text : reason;
-}
-
-function layoutEmptySlot(id: string, words: string, slot: Area): Mark {
-  const text = truncateText(words, 12, slot.width - 12);
-  return createKitMark('label', { id }, 'muted', slot, {
-    body: { radius: 12, stroke: 'tone', strokeWidth: 1, dash: '1 3' },
-    texts: [markText(text, slot.width / 2, slot.height / 2, 12, 'middle quiet')],
-  });
 }

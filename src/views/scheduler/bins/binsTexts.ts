@@ -45,43 +45,12 @@ const en = {
   notWorking: 'not scheduling',
   morePods: (count: number) => `+${count}`,
   morePodsLabel: (names: string) => `Also Pending: ${names}`,
-  /** Each list goes from the longest wording to the shortest. */
-  onlyFree: (cpus: number) =>
-    cpus === 0 ? ['no CPU free', 'full'] : [`only ${cpus} CPU free`, `only ${cpus} free`, 'CPU'],
-  onlyMemory: (amount: string) => [`only ${amount} free`, 'memory'],
-  score: (total: number) => [`fits · score ${total} ›`, `score ${total} ›`, `${total} ›`],
-  evict: (victims: string) => [`evict ${victims}`, 'evict'],
-  fits: ['fits', 'fits'],
-  causes: {
-    cpu: 'no room',
-    memory: 'no memory',
-    zoneSkew: 'zone skew',
-    reserved: 'reserved',
-    taint: 'tainted',
-    cordon: 'cordoned',
-    cordonTaint: 'leftover taint',
-    notReadyTaint: 'leftover taint',
-    notReady: 'NotReady',
-    label: 'no label',
-    antiAffinity: 'anti-affinity',
-  },
-  /** For a narrow node. */
-  shortCauses: {
-    cordon: 'cordon',
-    cordonTaint: 'taint',
-    notReadyTaint: 'taint',
-    antiAffinity: 'affinity',
-    zoneSkew: 'zone',
-    label: 'label',
-  },
   fitsNowhere: 'no node fits',
   passes: (node: string) => `${node} passed every filter.`,
-  scoreScale: 'Each plugin gives 0 to 100 points, times its weight.',
   total: 'Score',
-  close: 'Close',
 };
 
-export type BinsTexts = typeof en;
+type BinsTexts = typeof en;
 
 const ko: BinsTexts = {
   caption: '추가할 파드, 스케줄러, 노드와 그 안의 파드',
@@ -128,38 +97,9 @@ const ko: BinsTexts = {
   notWorking: '동작 안 함',
   morePods: (count) => `+${count}개`,
   morePodsLabel: (names) => `그 밖의 Pending 파드: ${names}`,
-  onlyFree: (cpus) =>
-    cpus === 0 ? ['여유 없음', 'CPU'] : [`여유 ${cpus} CPU뿐`, `여유 ${cpus}뿐`, 'CPU'],
-  onlyMemory: (amount) => [`여유 ${amount}뿐`, '메모리'],
-  score: (total) => [`배치 가능 · ${total}점 ›`, `${total}점 ›`],
-  evict: (victims) => [`${victims} 축출`, '축출'],
-  fits: ['배치 가능', '가능'],
-  causes: {
-    cpu: '자리 없음',
-    memory: '메모리 부족',
-    zoneSkew: '영역 쏠림',
-    reserved: '예약됨',
-    taint: '테인트 있음',
-    notReady: 'NotReady',
-    label: '레이블 없음',
-    antiAffinity: '안티어피니티',
-    cordon: '스케줄링 막힘',
-    cordonTaint: '남은 테인트',
-    notReadyTaint: '남은 테인트',
-  },
-  shortCauses: {
-    cordon: '막힘',
-    cordonTaint: '테인트',
-    notReadyTaint: '테인트',
-    antiAffinity: '규칙',
-    zoneSkew: '영역',
-    label: '레이블',
-  },
   fitsNowhere: '맞는 노드 없음',
   passes: (node) => `${node} 노드는 모든 필터를 통과했어요.`,
-  scoreScale: '플러그인마다 0~100점에 가중치를 곱해요.',
   total: '합계',
-  close: '닫기',
 };
 
 export const binsTexts = { en, ko };

@@ -1,21 +1,16 @@
-/**
- * Draws the scheduler's result (verdict) above a node in BinsPicture.tsx, such as "tainted" or
- * "fits · score 450", and the arrow to it from the queued pod.
- */
+/** Lays out what the scheduler found for each node of the scheduling picture (BinsPicture.tsx). */
 
 import { describeRefusal } from '../../../explain/refusalTexts';
-import type { NodeVerdict, RefusalCause } from '../../../sim/cluster/inspection/scheduler/verdicts';
-import { MILLI_CPU_PER_CPU } from '../../../sim/kube/api/quantity';
+import type { NodeVerdict } from '../../../sim/cluster/inspection/scheduler/nodeVerdict';
 import { type Area, getCenter, type Point } from '../../../viz/geometry';
-import { createArrowMark } from '../../../viz/kit/link';
-import { createTagMark, measureTag, type TagItem } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
-import { formatGibibytes } from '../node-columns/memoryGauge';
-import { summarizeRefusal } from '../summarizeRefusal';
+import { listScoreLines, type ScoreLines } from '../node-columns/scoreLines';
+import { createVerdictArrow, createVerdictTag, describeVerdict } from '../node-columns/verdictTag';
+import { verdictTexts } from '../node-columns/verdictTexts';
 import { type BinsInput, hasReached } from './binsModel';
 import { binsTexts } from './binsTexts';
 
-/** The line starts at `from`, under the pod, and the verdict stands in `box`. */
+/** The arrow starts at `from`, under the pod, and the verdict stands in `box`. */
 export function layoutVerdict(input: BinsInput, node: string, from: Point, box: Area): Mark[] {
   const { attempt } = input;
   const verdict = hasReached(input, 'filter')
@@ -23,58 +18,37 @@ export function layoutVerdict(input: BinsInput, node: string, from: Point, box: 
     : undefined;
   const chosen = attempt?.preemption?.node ?? attempt?.node;
   const isChosen = chosen === node && hasReached(input, 'score');
-  const { x } = getCenter(box);
-  const turnY = from.y + 0.4 * (box.y - from.y);
-  const end = { x, y: verdict ? box.y - 1 : box.y + box.height };
-  const turns =
-    Math.abs(x - from.x) < 1
-      ? []
-      : [
-          { x: from.x, y: turnY },
-          { x, y: turnY },
-        ];
-  const arrow = createArrowMark({
-    id: `${isChosen ? 'choice' : 'line'}/${node}`,
-    route: [from, ...turns, end],
-    tone: 'scheduler',
-    weight: isChosen ? 'strong' : 'faint',
-  });
+  const end = { x: getCenter(box).x, y: verdict ? box.y - 1 : box.y + box.height };
+  const id = `${isChosen ? 'choice' : 'line'}/${node}`;
+  const arrow = createVerdictArrow({ id, isChosen }, from, box, end);
   if (verdict === undefined) return [arrow];
-  const isRefused = verdict.refusal !== null && !isChosen;
-  const style = {
-    id: `verdict/${node}`,
-    label: explainVerdict(input, verdict),
-    isSolid: true,
-    tone: isChosen ? 'scheduler' : isRefused ? 'fail' : 'muted',
-  } as const;
-  const wordings = listWordings(input, verdict, isChosen);
-  const icon = isRefused ? 'cross' : 'check';
-  const tag = wordings
-    .map((text): TagItem => ({ ...style, text, icon }))
-    .find((item) => measureTag(item).width <= box.width) ?? {
-    ...style,
-    text: wordings.at(-1) ?? '',
-  };
-  const mark = createTagMark(tag, box, 12, box.width);
-  return [arrow, { ...mark, x: x - mark.width / 2 }];
+  const tag = createVerdictTag(
+    {
+      id: `verdict/${node}`,
+      label: explainVerdict(input, verdict),
+      wordings: listWordings(input, verdict, isChosen),
+      outcome: isChosen ? 'chosen' : verdict.refusal ? 'refused' : 'feasible',
+    },
+    box,
+  );
+  return [arrow, tag];
 }
 
-/** From the longest to the shortest. */
+/** Returns the points to draw, if the user has pressed a score to unfold it. */
+export function getUnfoldedScores(input: BinsInput, maxLines: number): ScoreLines | undefined {
+  const { attempt, isScoreUnfolded, lang } = input;
+  const scores = attempt?.verdicts.flatMap(({ score }) => score ?? []) ?? [];
+  if (!isScoreUnfolded || scores.length === 0 || !hasReached(input, 'score')) return undefined;
+  const lines = listScoreLines(scores, maxLines);
+  return { scores, lines, chosenNode: attempt?.node ?? '', hasSum: true, showsWeights: true, lang };
+}
+
 function listWordings(input: BinsInput, verdict: NodeVerdict, isChosen: boolean): string[] {
-  const { refusal, score } = verdict;
-  const texts = binsTexts[input.lang];
   const victims = input.attempt?.preemption?.victims;
-  if (isChosen && victims) return texts.evict(victims.join(', '));
-  if (refusal === null)
-    return score && hasReached(input, 'score') ? texts.score(score.total) : texts.fits;
-  if (refusal.cause === 'other') return [summarizeRefusal(refusal, input.lang)];
-  const { cause, operands } = refusal;
-  const { allocatable, used } = operands.find(({ resource }) => resource === cause) ?? {};
-  const free = Math.max(0, Number(allocatable) - Number(used));
-  if (cause === 'cpu') return texts.onlyFree(free / MILLI_CPU_PER_CPU);
-  if (cause === 'memory') return texts.onlyMemory(formatGibibytes(free));
-  const shortCauses: Partial<Record<RefusalCause, string>> = texts.shortCauses;
-  return [texts.causes[cause], shortCauses[cause] ?? texts.causes[cause]];
+  if (isChosen && victims) return verdictTexts[input.lang].evict(victims.join(', '));
+  const showsScore = verdict.score !== null && hasReached(input, 'score');
+  const wordings = describeVerdict(verdict, showsScore, input.lang);
+  return showsScore ? wordings.map((text) => `${text} ›`) : wordings;
 }
 
 function explainVerdict({ lang }: BinsInput, { node, refusal, score }: NodeVerdict): string {

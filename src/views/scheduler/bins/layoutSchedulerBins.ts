@@ -14,10 +14,12 @@ import { measureMarks, placeRow, splitRow, splitStack } from '../../../viz/stack
 import { layoutUsersLine } from '../../map/usersLine';
 import { createDeleteHandle } from '../clusterHandles';
 import { layoutNodeColumns } from '../node-columns/layoutNodeColumns';
-import { GAUGE_HEIGHT } from '../node-columns/memoryGauge';
 import { ZONE_FRAME_HEIGHT } from '../node-columns/placeColumns';
 import { MIN_WIDTH_FOR_HANDLE } from '../node-columns/podBlock';
+import { GAUGE_HEIGHT } from '../node-columns/resourceGauge';
 import { schedulerLevelTexts } from '../node-columns/schedulerTexts';
+import { layoutScoreLines, SCORE_LINE_HEIGHT } from '../node-columns/scoreLines';
+import { VERDICT_HEIGHT } from '../node-columns/verdictTag';
 import { BUTTON_HEIGHT, CONTROLS_HEIGHT, layoutControls } from './binsControls';
 import {
   type BinNode,
@@ -31,7 +33,7 @@ import { buildAddNodeButton, buildColumn, layoutNodeHandles } from './binsNodes'
 import { layoutOptions, layoutStrategy } from './binsOptions';
 import { layoutQueue } from './binsQueue';
 import { binsTexts } from './binsTexts';
-import { layoutVerdict } from './binsVerdicts';
+import { getUnfoldedScores, layoutVerdict } from './binsVerdicts';
 
 /** The smallest canvas on which nothing is cramped. */
 const ROOMY_CANVAS = { width: 600, height: 310 };
@@ -46,7 +48,8 @@ const TOGGLES_HEIGHT = 26;
 /** Lower nodes take the room of their toggles, whose actions their cards have too. */
 const MIN_BINS_HEIGHT = 84;
 const MIN_BINS_HEIGHT_FOR_DEFAULT_ZONES = 165;
-const VERDICT_HEIGHT = 20;
+/** Plugins share a line of points rather than leave the nodes less than this. */
+const MIN_BINS_HEIGHT_BELOW_SCORES = 52;
 const STRATEGY_WIDTH = 140;
 const GAP = { aboveBins: 4, belowBins: 5, besideQueue: 6 };
 
@@ -76,23 +79,43 @@ function arrange(input: BinsInput) {
     ? splitRow(inside, [clamp(0.21 * width, 136, 160), {}], { gap: 2 * padding })
     : splitStack(inside, [controlsHeight, {}], { gap: 2 * padding });
   const [queueHeight, arrowHeight] = [isTall ? 48 : 44, isRoomy ? 22 : 14];
-  const [queue, , verdicts, , nodes] = splitStack(picture, [
+  const [queue, , verdicts, , belowVerdicts] = splitStack(picture, [
     queueHeight,
     arrowHeight,
     VERDICT_HEIGHT,
     GAP.aboveBins,
     {},
   ]);
+  const spareLines = Math.floor(
+    (belowVerdicts.height - MIN_BINS_HEIGHT_BELOW_SCORES) / SCORE_LINE_HEIGHT,
+  );
+  // One line is for the sum.
+  const scores = getUnfoldedScores(input, Math.max(1, spareLines - 1));
+  const scoresHeight = scores ? (scores.lines.length + 1) * SCORE_LINE_HEIGHT : 0;
+  const [points, nodes] = splitStack(belowVerdicts, [scoresHeight, {}]);
   const [aboveToggles, toggles] = splitStack(nodes, [{}, TOGGLES_HEIGHT], { gap: GAP.belowBins });
   const room = aboveToggles.height;
-  const interest = users ? 'none' : getZoneInterest(input);
+  const isCramped = scores !== undefined && nodes.height < MIN_BINS_HEIGHT;
+  const interest = users || isCramped ? 'none' : getZoneInterest(input);
   const hasZones =
     interest === 'rule' || (interest === 'default' && room >= MIN_BINS_HEIGHT_FOR_DEFAULT_ZONES);
   const extra = (hasZones ? ZONE_FRAME_HEIGHT : 0) + (showsMemory(input) ? GAUGE_HEIGHT : 0);
   const hasToggles = users !== undefined || room - extra >= MIN_BINS_HEIGHT;
   const bins = hasToggles ? aboveToggles : nodes;
   const fitsOptions = hasSide && isTall;
-  return { inside, controls, queue, verdicts, toggles, bins, hasToggles, hasZones, fitsOptions };
+  return {
+    inside,
+    controls,
+    queue,
+    verdicts,
+    scores,
+    points,
+    toggles,
+    bins,
+    hasToggles,
+    hasZones,
+    fitsOptions,
+  };
 }
 
 type Areas = ReturnType<typeof arrange>;
@@ -134,6 +157,9 @@ export function layoutSchedulerBins(input: BinsInput): Mark[] {
     const { x, width } = box;
     return [
       ...layoutVerdict(input, node.name, from, { ...areas.verdicts, x, width }),
+      ...(areas.scores
+        ? layoutScoreLines(areas.scores, node.name, { ...areas.points, x, width })
+        : []),
       ...layoutNodeHandles(
         input,
         node,

@@ -1,27 +1,8 @@
-/**
- * The labels with which the lessons' scheduling figure says why a node was chosen or ruled out. A
- * list has alternative wordings, from the longest to the shortest.
- */
+/** The labels with which the lessons' scheduling figure compares a pod with labels and taints. */
 
 const en = {
-  cards: {
-    waiting: (name: string) => `${name} waits here until the scheduler picks its node.`,
-    pods: (name: string) => `What you set here goes into the pod spec of ${name}.`,
-    scheduler: (name: string) => `What you set here goes into the configuration of ${name}.`,
-  },
-
-  best: ['Best score'],
-  onlyChoice: ['The only node allowed', 'Only choice'],
-  allowed: ['Allowed'],
-  outscored: ['Allowed, lower score', 'Lower score'],
-  tied: ['Allowed, same score', 'Same score'],
-  avoided: ['Taint lowers the score', 'Lower score'],
-  lastResort: ['Avoided, but allowed', 'Allowed'],
-  nowFull: ['Allowed, but now full', 'Now full'],
-  tainted: ['Blocked by the taint', 'Tainted'],
-  outsideArea: ['Outside area'],
-  lacksLabel: (label: string) => `Lacks “${label}”`,
-  refused: 'Ruled out',
+  erasedHint: (label: string) =>
+    `The node no longer has “${label}”. A key has one value, so setting a new value erases the old one.`,
 
   compared: (wanted: string, actual: string, isMatch: boolean) =>
     `“${wanted}” ${isMatch ? 'matches' : 'does not match'} “${actual}”.`,
@@ -47,24 +28,8 @@ const en = {
 };
 
 const ko: typeof en = {
-  cards: {
-    waiting: (name) => `${name} 파드는 스케줄러가 노드를 고를 때까지 여기서 기다려요.`,
-    pods: (name) => `여기서 고른 값은 ${name} 파드의 spec에 들어가요.`,
-    scheduler: (name) => `여기서 고른 값은 ${name} 설정에 들어가요.`,
-  },
-
-  best: ['최고 점수'],
-  onlyChoice: ['유일하게 통과한 노드', '유일하게 통과'],
-  allowed: ['통과'],
-  outscored: ['통과했지만 점수 낮음', '점수 낮음'],
-  tied: ['통과, 동점', '동점'],
-  avoided: ['테인트 때문에 감점', '점수 낮음'],
-  lastResort: ['기피 대상이지만 통과', '통과'],
-  nowFull: ['조건은 맞지만 꽉 참', '이제 꽉 참'],
-  tainted: ['테인트에 막힘', '테인트'],
-  outsideArea: ['범위 밖'],
-  lacksLabel: (label) => `${label} 레이블 없음`,
-  refused: '탈락',
+  erasedHint: (label) =>
+    `“${label}” 레이블은 이제 없어요. 키마다 값이 하나라서 새 값을 쓰면 이전 값은 지워져요.`,
 
   compared: (wanted, actual, isMatch) =>
     `파드의 “${wanted}”, 노드의 “${actual}”: ${isMatch ? '일치' : '불일치'}.`,

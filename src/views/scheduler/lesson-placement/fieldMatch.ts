@@ -20,7 +20,7 @@ const CELL_GAP = 2;
 const CELL_PADDING = 2;
 const MAX_CELL_WIDTH = 130;
 /** A shorter picture omits the caption of the node's cells. */
-const MIN_HEIGHT_FOR_NODE_CAPTION = 270;
+const MIN_HEIGHT_FOR_NODE_CAPTION = 330;
 
 export interface Cell {
   readonly text: string;
@@ -117,10 +117,11 @@ export function layoutFieldMatch(ctx: PlacementContext, match: FieldMatch, box: 
     ];
   });
   const hasNodeCaption = bottom.height === HEIGHTS.caption && cells.length > 0;
+  // Without a pod, the caption has the room of the checks.
+  if (comparedColumns.length === 0)
+    return [createCaption('node', captions.node, checkRow), ...cells];
   return [
-    ...(comparedColumns.length > 0
-      ? [createCaption('pod', hasNodeCaption ? captions.pod : captions.both, top)]
-      : []),
+    createCaption('pod', hasNodeCaption ? captions.pod : captions.both, top),
     ...cells,
     ...(hasNodeCaption ? [createCaption('node', captions.node, bottom)] : []),
   ];

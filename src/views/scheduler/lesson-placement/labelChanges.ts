@@ -8,8 +8,8 @@ import type { PlacementNode } from '../../../sim/cluster/inspection/scheduler/pl
 import { pathData } from '../../../viz/kit/paths';
 import type { TagItem } from '../../../viz/kit/tag';
 import type { Mark, MarkPart } from '../../../viz/marks';
+import { comparisonTexts } from './comparisonTexts';
 import type { PlacementContext } from './placementContext';
-import { podFitTexts } from './podFitTexts';
 
 const STRIKE_INSET = 3;
 
@@ -28,7 +28,7 @@ export function buildErasedTags(
         entity: `erased-${name}-${key}`,
         layer: 'labels',
         text,
-        label: podFitTexts[lang].erasedHint(text),
+        label: comparisonTexts[lang].erasedHint(text),
         tone: 'fail',
         isCode: true,
       };
@@ -36,7 +36,8 @@ export function buildErasedTags(
 }
 
 /** Strikes out the erased labels, and outlines the new ones. */
-export function markLabelChanges(ctx: PlacementContext, marks: readonly Mark[]): Mark[] {
+export function markLabelChanges(ctx: PlacementContext, marks: readonly Mark[]): readonly Mark[] {
+  if (!ctx.show.has('selectors')) return marks;
   const erased = ctx.nodes.flatMap((node) => buildErasedTags(ctx, node)).map(({ id }) => id);
   const added = ctx.nodes.flatMap(({ id, node, initialLabels }) =>
     Object.entries(node.metadata.labels ?? {})

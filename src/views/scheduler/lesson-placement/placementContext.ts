@@ -116,7 +116,9 @@ export function getPlacementSubjects(
     ),
   );
   // An experiment stays with its first pods, even if it causes others.
-  const podGroups = show?.has('controls') ? [...byOwner.values()].slice(0, 1) : latestGroups;
+  const followsAll = show !== undefined && (comparesWorkloads(show) || show.has('schedulers'));
+  const firstGroups = [...byOwner.values()].slice(0, followsAll ? undefined : 1);
+  const podGroups = show?.has('controls') ? firstGroups : latestGroups;
   const byLatestAttempt = podGroups.flat().sort((a, b) => b.decisionEvent - a.decisionEvent);
   const subject = byLatestAttempt.find(isUnscheduled) ?? byLatestAttempt[0] ?? null;
   const review = subject?.review ?? null;
@@ -142,12 +144,44 @@ export function createPlacementContext(input: PlacementInput): PlacementContext 
   return {
     ...input,
     ...subjects,
+    show: addImpliedLayers(input.show),
     isNarrow: input.bounds.width < WIDE_CANVAS.width - 1,
     spread: input.allLayers.has('spread') ? getSpread(subjects, input.show) : undefined,
     labels: texts[input.lang],
     podNames: shortenPodNames(subjects.pods.map(({ pod }) => pod.metadata.name)),
     kubelets: [...input.instant.objects.values()].filter((view) => view.kind === 'kubelet'),
   };
+}
+
+/** `needs` and `capacity` compare a pod with what each node has, so they show that too. */
+function addImpliedLayers(show: ReadonlySet<string>): ReadonlySet<string> {
+  if (show.has('needs')) return new Set([...show, 'pods', 'labels']);
+  return show.has('capacity') ? new Set([...show, 'pods']) : show;
+}
+
+/** Makes the verdicts and scores refer to this pod. */
+export function focusOnPod(
+  ctx: PlacementContext,
+  subject: PlacementPod | undefined,
+): PlacementContext {
+  return subject ? { ...ctx, subject, review: subject.review } : ctx;
+}
+
+/** Each of these layers draws the row of verdicts. */
+const VERDICT_LAYERS = ['verdicts', 'terms', 'capacity', 'selectors', 'rope', 'asked'];
+
+export function getVerdictLayer(layers: ReadonlySet<string>): string | undefined {
+  return VERDICT_LAYERS.find((layer) => layers.has(layer));
+}
+
+/** The step sets the requests or selectors of each new workload against the nodes. */
+export function comparesWorkloads(show: ReadonlySet<string>): boolean {
+  return show.has('capacity') || show.has('selectors');
+}
+
+/** Whether the step shows the nodes' scores, and which node gets the subject. */
+export function isDecided({ show, subject }: PlacementContext): boolean {
+  return show.has('sums') || show.has('totals') || Boolean(subject?.pod.spec.nodeName);
 }
 
 /** The first Deployment's first spread constraint, with the pods that it counts. */
@@ -170,6 +204,11 @@ export function hasDomains({ allLayers }: PlacementInput): boolean {
 /** The lesson compares the first node's usage with its requests. */
 export function hasUsage(input: PlacementInput): boolean {
   return input.allLayers.has('use') && !hasDomains(input);
+}
+
+/** The lesson has a queue for each scheduler. */
+export function hasSchedulers(input: PlacementInput): boolean {
+  return input.allLayers.has('schedulers') && !hasDomains(input) && !hasUsage(input);
 }
 
 export function isHostOff({ kubelets }: PlacementContext, node: string | undefined): boolean {

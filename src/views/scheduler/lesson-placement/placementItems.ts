@@ -11,18 +11,17 @@ import { podToleratesTaint } from '../../../sim/kube/api/helpers/taints';
 import type { Taint } from '../../../sim/kube/api/types';
 import type { Area, Point } from '../../../viz/geometry';
 import { getStoredPodState, getWorkloadTone } from '../../../viz/kit/describePods';
-import { createKitMark } from '../../../viz/kit/kitMark';
 import type { LabelItem } from '../../../viz/kit/label';
 import { createNodeMark, type NodeItem } from '../../../viz/kit/node';
 import { createNoteMark, type NoteItem, type Paragraph } from '../../../viz/kit/note';
 import { createPodMark, type PodItem } from '../../../viz/kit/pod';
 import { createTagMark, type TagItem } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
-import { markText } from '../../../viz/marks';
-import { measureText, truncateText } from '../../../viz/text';
+import { measureText } from '../../../viz/text';
 import { comparisonTexts } from './comparisonTexts';
 import {
   findFilterResult,
+  getVerdictLayer,
   isHostOff,
   isUnscheduled,
   listNodePods,
@@ -30,6 +29,7 @@ import {
   type Spread,
 } from './placementContext';
 import { formatCpu } from './placementTexts';
+import { formatAmount } from './resourceTexts';
 import { describeStrength } from './rolloutPods';
 
 /** A note without a height limit. */
@@ -99,7 +99,7 @@ function getPodNote(ctx: PlacementContext, item: PlacementPod): string {
   if (
     isUnscheduled(item) &&
     item.review?.node === '' &&
-    ['verdicts', 'areas', 'ceiling', 'terms'].some((layer) => show.has(layer))
+    (getVerdictLayer(show) || show.has('areas') || show.has('ceiling'))
   )
     return 'Pending';
   if (show.has('rollout')) return describeStrength(ctx, item);
@@ -110,6 +110,20 @@ function getPodNote(ctx: PlacementContext, item: PlacementPod): string {
   if (!show.has('tolerations')) return formatCpu(item.requests.cpu);
   const toleration = spec.tolerations?.find(({ key }) => taints.some((taint) => taint.key === key));
   return toleration === undefined ? '' : labels.tolerates(toleration.tolerationSeconds);
+}
+
+/** What the layers `capacity` and `selectors` compare with the nodes, besides the CPU request. */
+export function describeRequirements(
+  { show, labels }: PlacementContext,
+  { pod, requests, isNew }: PlacementPod,
+): string[] {
+  if (show.has('capacity')) {
+    const format = (resource: string) => formatAmount(resource, requests[resource] ?? 0);
+    return [labels.memoryAndDisk(format('memory'), format('ephemeral-storage'))];
+  }
+  const selector = Object.entries(pod.spec.nodeSelector ?? {});
+  if (!show.has('selectors') || !isNew || selector.length === 0) return [];
+  return [selector.map(([key, value]) => `${shortenLabelKey(key)}: ${value}`).join(', ')];
 }
 
 function isReplacement({ evictions }: PlacementContext, { id, pod, isNew }: PlacementPod): boolean {
@@ -234,7 +248,7 @@ export function layoutNodeLine(ctx: PlacementContext, width: number, fontSize: n
   ];
 }
 
-export const CELL_PITCH = 15;
+const CELL_PITCH = 15;
 
 /** Draws as many pods as fit, each as an icon. */
 export function layoutCells(pods: readonly PodItem[], { x, y, width, height }: Area): Mark[] {
@@ -244,27 +258,6 @@ export function layoutCells(pods: readonly PodItem[], { x, y, width, height }: A
     const at = { x: x + (i % columns) * CELL_PITCH, y: y + Math.floor(i / columns) * CELL_PITCH };
     return createPodMark(pod, at, { size: 'cell', width: CELL_PITCH - 1 });
   });
-}
-
-/** The dotted outline of a new pod that has left for its node. */
-export function layoutVacatedSlot(ctx: PlacementContext, item: PlacementPod, slot: Area): Mark {
-  const { width, height } = slot;
-  const lines = [getShortName(ctx, item), `→ ${item.pod.spec.nodeName}`];
-  const oneLine =
-    measureText(lines.join(' '), 12) <= width - 10 ? [lines.join(' ')] : lines.slice(0, 1);
-  return createKitMark(
-    'label',
-    { id: `left ${item.pod.metadata.uid}`, layer: 'waiting' },
-    'muted',
-    slot,
-    {
-      body: { radius: 12, stroke: 'edge', strokeWidth: 1, dash: '1 3' },
-      texts: (height > 24 ? lines : oneLine).map((text, i, { length }) => {
-        const y = height / 2 + (i - (length - 1) / 2) * 16;
-        return markText(truncateText(text, 12, width - 10), width / 2, y, 12, 'middle quiet');
-      }),
-    },
-  );
 }
 
 /** The time since the latest command, for steps whose point is that nothing happens. */

@@ -8,33 +8,30 @@ import { type Area, area } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';
 import { highlightMarks, type Mark } from '../../../viz/marks';
 import { layoutWithOmissions, type PartialLayout } from '../../../viz/omissions';
-import { hasComparison } from './comparisonLayers';
-import { fitsBins, layoutLessonBins } from './placementBins';
-import { layoutCapacity } from './placementCapacity';
-import { layoutComparison } from './placementComparison';
+import { layoutLessonBins } from './placementBins';
 import {
   createPlacementContext,
+  focusOnPod,
   hasDomains,
   type PlacementContext,
   type PlacementInput,
 } from './placementContext';
 import { layoutFooter } from './placementFooter';
-import { layoutGrid } from './placementGrid';
 import { layoutHandles } from './placementHandles';
 import { describeElapsedTime } from './placementItems';
 import { layoutLimits } from './placementLimits';
 import { layoutMemory } from './placementMemory';
 import { findOmissions } from './placementOmissions';
-import { layoutSchedulerChoice } from './placementSchedulerChoice';
-import { layoutSelectors } from './placementSelectors';
+import { findScoredPod } from './scoredPod';
 import { withoutOutdatedVerdicts } from './spreadCounts';
 import { findSubmittedPod } from './submittedPod';
 
 export function layoutPlacement(input: PlacementInput): readonly Mark[] {
-  const ctx = withoutOutdatedVerdicts(createPlacementContext(input));
+  const latest = createPlacementContext(input);
+  const ctx = withoutOutdatedVerdicts(focusOnPod(latest, findScoredPod(latest)));
   const { bounds, show } = ctx;
   const inside = area(bounds.x + 1, bounds.y + 6, bounds.width - 2, bounds.height - 8);
-  const arrange = chooseArrangement(ctx, inside);
+  const arrange = chooseArrangement(ctx);
   const footer = layoutFooter(ctx, inside);
   const layout = (space: Area): PartialLayout => {
     const marks = arrange(ctx, space);
@@ -43,28 +40,18 @@ export function layoutPlacement(input: PlacementInput): readonly Mark[] {
   const marks = [
     ...layoutWithOmissions(layout, { ...inside, height: inside.height - footer.height }, ctx.lang),
     ...footer.marks,
-    ...([layoutLessonBins, layoutComparison].includes(arrange)
-      ? []
-      : layoutElapsedTime(ctx, inside)),
+    ...(arrange === layoutLessonBins ? [] : layoutElapsedTime(ctx, inside)),
   ].filter(({ layer }) => layer === '' || show.has(layer));
   const highlighted = [input.selection, ...footer.countedNodeIds].reduce(highlightMarks, marks);
   return [...highlighted, ...layoutHandles(ctx, marks)];
 }
 
-/**
- * Picks the layout function for a step. The compact grid cannot show zones, usage or several
- * schedulers, so those always get node columns (bins).
- */
-function chooseArrangement(ctx: PlacementContext, space: Area) {
+/** Limits and memory pressure are about one node's kernel and kubelet, and have their own layouts. */
+function chooseArrangement(ctx: PlacementContext) {
   const { allLayers } = ctx;
   if (ctx.show.has('limits') && findSubmittedPod(ctx)) return layoutLimits;
-  if (ctx.show.has('capacity')) return layoutCapacity;
-  if (ctx.show.has('selectors')) return layoutSelectors;
-  if (ctx.show.has('schedulers') && ctx.show.has('controls')) return layoutSchedulerChoice;
-  if (hasComparison(ctx.show)) return layoutComparison;
-  if (hasDomains(ctx) || allLayers.has('use')) return layoutLessonBins;
-  if (allLayers.has('memory')) return layoutMemory;
-  return allLayers.has('schedulers') || fitsBins(ctx, space) ? layoutLessonBins : layoutGrid;
+  const isAboutMemory = allLayers.has('memory') && !hasDomains(ctx) && !allLayers.has('use');
+  return isAboutMemory ? layoutMemory : layoutLessonBins;
 }
 
 function layoutElapsedTime(ctx: PlacementContext, { x, y, width }: Area): Mark[] {

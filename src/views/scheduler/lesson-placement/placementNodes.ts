@@ -8,23 +8,18 @@ import type {
   PlacementNode,
   PlacementPod,
 } from '../../../sim/cluster/inspection/scheduler/placementView';
-import { toMilliValue } from '../../../sim/kube/api/quantity';
+import { MILLI_CPU_PER_CPU, toMilliValue } from '../../../sim/kube/api/quantity';
 import { ZONE_LABEL } from '../../../sim/kube/api/wellKnownNames';
-import { type Area, area, clamp } from '../../../viz/geometry';
+import { type Area, clamp } from '../../../viz/geometry';
 import { createFrameMark } from '../../../viz/kit/component';
 import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
-import { buildRect } from '../../../viz/kit/paths';
 import { measureTag, type TagItem } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
 import { truncateEnd } from '../../../viz/text';
-import {
-  countFittingTags,
-  fillColumns,
-  getPodSpace,
-  type NodeColumn,
-} from '../node-columns/layoutNodeColumns';
-import { placeColumns } from '../node-columns/placeColumns';
+import { countFittingTags, fillColumns, type NodeColumn } from '../node-columns/layoutNodeColumns';
+import { placeColumns, wrapColumns } from '../node-columns/placeColumns';
 import { DELETE_SPACE, type PodBlock } from '../node-columns/podBlock';
+import type { ResourceGauge } from '../node-columns/resourceGauge';
 import { schedulerLevelTexts } from '../node-columns/schedulerTexts';
 import { buildErasedTags } from './labelChanges';
 import {
@@ -38,35 +33,49 @@ import {
   buildNodeItem,
   buildNodeTags,
   buildPodItem,
+  describeRequirements,
   getPodMarkKey,
   getShortName,
 } from './placementItems';
 import { formatCpu } from './placementTexts';
 import { describeVersion } from './rolloutPods';
 import { countCeilingSlots } from './spreadCounts';
+import { measureTaintMatch } from './taintMatch';
 
 /** The part of a column's width that a tag cannot use. */
 const TAG_MARGINS = 19;
 const MIN_ROOMY_PITCH = 100;
 const MAX_RELATIVE_WIDTH = 2.5;
+const TAINTED_WIDTH = 1.3;
+/** In a narrower node, the free CPU needs a line of its own. */
+const MIN_WIDTH_FOR_FREE_CPU = 154;
+const GAUGED_RESOURCES = ['memory', 'ephemeral-storage'] as const;
 
 /** What gets one verdict and one count: a node, or a zone whose pods a spread constraint counts. */
 export interface Domain {
   readonly name: string;
   readonly nodes: readonly PlacementNode[];
   readonly box: Area;
+  /** How far its row of nodes is below the first. */
+  readonly rowOffset: number;
 }
 
-/**
- * `footHeight` is reserved below the nodes, inside their zones' frames. With `comparison`, a node's
- * status is omitted, and `verdictHeight` is reserved for the scheduler's verdict.
- */
-export function layoutNodes(
-  ctx: PlacementContext,
-  bounds: Area,
-  footHeight: number,
-  comparison?: { readonly verdictHeight: number },
-): { marks: Mark[]; domains: Domain[]; cpuHeight: number } {
+export interface NodeLayout {
+  readonly marks: readonly Mark[];
+  readonly domains: readonly Domain[];
+  readonly cpuHeight: number;
+}
+
+interface NodeRows {
+  /** The height to reserve below the nodes, inside their zones' frames. */
+  readonly footHeight?: number;
+  /** Only nodes without zones take more than one row. */
+  readonly rowCount?: number;
+  readonly rowGap?: number;
+}
+
+export function layoutNodes(ctx: PlacementContext, bounds: Area, rows: NodeRows = {}): NodeLayout {
+  const { footHeight = 0, rowCount = 1, rowGap = 0 } = rows;
   const { nodes, allLayers } = ctx;
   const hasFrames = allLayers.has('zones');
   const nodeZones = nodes.map(
@@ -75,49 +84,38 @@ export function layoutNodes(
   const isTight = bounds.width < nodes.length * MIN_ROOMY_PITCH;
   const widths = listRelativeWidths(ctx, bounds);
   const placed = placeColumns(nodeZones, bounds, { hasFrames, footHeight, isTight, widths });
+  const areas = rowCount > 1 ? wrapColumns(nodes.length, bounds, rowCount, rowGap) : placed.areas;
   const zones = placed.zones.map((zone) => ({
     ...zone,
+    rowOffset: 0,
     nodes: nodes.filter((_, i) => nodeZones[i] === zone.name),
   }));
-  const nodeDomains = nodes.map((node, i) => ({
-    name: node.name,
-    nodes: [node],
-    box: placed.areas[i] ?? bounds,
-  }));
-  const columns = nodes.map((node, i) => ({
-    ...buildColumn(ctx, node, placed.areas[i] ?? bounds),
-    ...(comparison && { ...comparison, status: '', isCropped: ctx.spread === undefined }),
-  }));
+  const nodeDomains = nodes.map((node, i): Domain => {
+    const box = areas[i] ?? bounds;
+    return { name: node.name, nodes: [node], box, rowOffset: rowCount > 1 ? box.y - bounds.y : 0 };
+  });
+  const columns = nodes.map((node, i) => buildColumn(ctx, node, areas[i] ?? bounds));
   const slotCount = Math.max(countCeilingSlots(ctx), ...columns.map(({ pods }) => pods.length));
   const { marks, cpuHeight } = fillColumns(
     ctx.spread ? columns.map((column) => ({ ...column, slotCount })) : columns,
-    placed.areas,
+    areas,
     schedulerLevelTexts[ctx.lang],
   );
   const frames = hasFrames ? zones.map((zone) => createZoneMark(ctx, zone)) : [];
-  const bins =
-    comparison && !ctx.spread ? marks.map((mark) => shadeHeader(ctx, mark, cpuHeight)) : marks;
   return {
-    marks: [...frames, ...assignLayers(ctx, bins)],
+    marks: [...frames, ...assignLayers(ctx, marks)],
     domains: hasFrames && ctx.spread ? zones : nodeDomains,
     cpuHeight,
   };
 }
 
-/** Shades a node's header, so that only its free CPU is blank and a full node looks full. */
-function shadeHeader({ nodes }: PlacementContext, mark: Mark, cpuHeight: number): Mark {
-  const node = nodes.find(({ id }) => id === mark.key);
-  if (node === undefined) return mark;
-  const space = getPodSpace({ taints: [], milliCpu: node.allocatable.cpu ?? 0 }, mark, cpuHeight);
-  const header = area(1, 1, mark.width - 2, Math.max(0, space.y - mark.y - 1));
-  return { ...mark, parts: [{ path: buildRect(header), fill: 'panel' }, ...(mark.parts ?? [])] };
-}
-
 /**
  * In a spread figure, a node's height shows its pod count. If scores are shown too, its width shows
- * its CPU, which affects them.
+ * its CPU, which affects them. With `taintMatch`, a tainted node needs the width for its table.
  */
 function listRelativeWidths({ nodes, spread, show }: PlacementContext, { width }: Area): number[] {
+  if (show.has('taintMatch'))
+    return nodes.map(({ node }) => (node.spec.taints?.length ? TAINTED_WIDTH : 1));
   if (spread === undefined || !show.has('terms')) return [];
   const sizes = nodes.map(({ allocatable }) => allocatable.cpu || 1);
   const minCpu = Math.min(...sizes);
@@ -133,9 +131,7 @@ function buildColumn(ctx: PlacementContext, node: PlacementNode, box: Area): Nod
     isOff && hasDomains(ctx) ? [] : [...buildErasedTags(ctx, node), ...buildNodeTags(ctx, node)];
   const taints = (node.node.spec.taints ?? []).map(({ key }) => key);
   const milliCpu = node.allocatable.cpu ?? 0;
-  const free = ctx.show.has('free')
-    ? ctx.labels.free(formatCpu(milliCpu - (node.requested.cpu ?? 0)))
-    : '';
+  const hasOptionalStatus = ctx.spread !== undefined || hasUsage(ctx) || ctx.show.has('terms');
   return {
     node: {
       name: node.name,
@@ -153,12 +149,34 @@ function buildColumn(ctx: PlacementContext, node: PlacementNode, box: Area): Nod
       .map((tag) => shortenTag(tag, box.width - TAG_MARGINS)),
     isAvoided: tags.some(({ layer }) => layer === 'soft'),
     hasHandles: true,
-    ...(hasUsage(ctx) && !isOff && { status: free }),
-    ...(hasDomains(ctx) && {
-      status: isOff ? schedulerLevelTexts[ctx.lang].off : free,
-      isCropped: ctx.spread === undefined,
-    }),
+    gauges: ctx.show.has('capacity') ? listGauges(ctx, node) : [],
+    reservedHeight: measureTaintMatch(ctx, node),
+    ...(hasOptionalStatus && { status: describeStatus(ctx, node, box) }),
   };
+}
+
+/** Skew and usage show the free CPU only with `free`, and scores also where it takes no line. */
+function describeStatus(ctx: PlacementContext, node: PlacementNode, box: Area): string {
+  const { off, freeCpu } = schedulerLevelTexts[ctx.lang];
+  if (isHostOff(ctx, node.name)) return off;
+  const showsFree =
+    ctx.show.has('free') || (ctx.show.has('terms') && box.width >= MIN_WIDTH_FOR_FREE_CPU);
+  const freeMilliCpu = (node.allocatable.cpu ?? 0) - (node.requested.cpu ?? 0);
+  return showsFree ? freeCpu(freeMilliCpu / MILLI_CPU_PER_CPU) : '';
+}
+
+function listGauges({ review }: PlacementContext, node: PlacementNode): ResourceGauge[] {
+  const result =
+    review?.node === '' ? review.nodes.find(({ name }) => name === node.name) : undefined;
+  const lacking = result?.refusals.flatMap(({ operands }) =>
+    operands.map(({ resource }) => resource),
+  );
+  return GAUGED_RESOURCES.map((resource) => ({
+    resource,
+    requested: node.requested[resource] ?? 0,
+    total: node.allocatable[resource] ?? 0,
+    isLacking: lacking?.includes(resource) ?? false,
+  })).filter(({ total }) => total > 0);
 }
 
 /**
@@ -208,7 +226,12 @@ export function toBlock(ctx: PlacementContext, item: PlacementPod): PodBlock {
     shortName: getShortName(ctx, item),
     ...describeVersion(ctx, item),
     label: [label, timer?.label, limit?.label].filter(Boolean).join(' '),
-    notes: [timer?.text ?? '', ...notes, ...(limit?.notes ?? [])].filter(Boolean),
+    notes: [
+      timer?.text ?? '',
+      ...notes,
+      ...describeRequirements(ctx, item),
+      ...(limit?.notes ?? []),
+    ].filter(Boolean),
     needsNotes: true,
     ...(ctx.show.has('controls') ? { prefersNote: true } : { handleSpace: DELETE_SPACE }),
   };

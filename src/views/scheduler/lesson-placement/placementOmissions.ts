@@ -6,14 +6,18 @@
 import type { PlacementPod } from '../../../sim/cluster/inspection/scheduler/placementView';
 import type { Mark } from '../../../viz/marks';
 import type { Omissions } from '../../../viz/omissions';
-import { hasTerminated, isUnscheduled, type PlacementContext } from './placementContext';
+import {
+  getVerdictLayer,
+  hasTerminated,
+  isUnscheduled,
+  type PlacementContext,
+} from './placementContext';
 import { buildNodeItem, buildNodeTags, buildPodItem } from './placementItems';
+import { findScoredPod } from './scoredPod';
 
 export function findOmissions(ctx: PlacementContext, marks: readonly Mark[]): Omissions {
   const { show, nodes, review, subject } = ctx;
   const drawn = new Set(marks.flatMap(({ key, target }) => [key, target?.entity ?? key]));
-  const isLayerMissing = (layer: string) =>
-    show.has(layer) && !marks.some((mark) => mark.layer === layer);
   const pods = ctx.pods.filter((item) => {
     const { id, entity = id } = buildPodItem(ctx, item);
     return !hasTerminated(item) && !drawn.has(id) && !drawn.has(entity);
@@ -33,13 +37,14 @@ export function findOmissions(ctx: PlacementContext, marks: readonly Mark[]): Om
     marks.some(({ key, layer, texts }) => key === id && show.has(layer) && texts?.length === 0),
   );
   const reviewed = review?.nodes ?? [];
+  // In a lesson on skew, `terms` is only about a pod that is already placed.
+  const wantsVerdicts = ctx.spread ? show.has('verdicts') : getVerdictLayer(show) !== undefined;
   const hasReasons = marks.some(
-    ({ layer, texts }) => layer === 'verdicts' && texts?.[0]?.text !== '',
+    ({ target, texts }) => target?.entity.startsWith('verdict-') && texts?.[0]?.text !== '',
   );
-  const lacksVerdicts =
-    subject && isUnscheduled(subject) && !show.has('rope') && show.has('verdicts') && !hasReasons;
-  // The layer `rope` shows scores: `room` is NodeResourcesFit's, and `sums` is the total.
-  const lacksScores = show.has('rope') && ['room', 'sums'].some(isLayerMissing);
+  const lacksVerdicts = subject && isUnscheduled(subject) && wantsVerdicts && !hasReasons;
+  const wantsScores = show.has('rope') ? show.has('room') : findScoredPod(ctx) !== undefined;
+  const lacksScores = wantsScores && !marks.some(({ key }) => key.startsWith('points/'));
   return {
     nodes: show.has('nodes')
       ? nodes.filter(({ id }) => !drawn.has(id)).map(({ name }) => name)
@@ -48,8 +53,7 @@ export function findOmissions(ctx: PlacementContext, marks: readonly Mark[]): Om
     pods: show.has('pods') ? pods.filter((item) => !isUnscheduled(item)).map(getName) : [],
     waiting: show.has('waiting') ? pods.filter(isUnscheduled).map(getName) : [],
     labels: listTags('labels'),
-    // The layer `capacity` draws a taint as its stripe alone.
-    taints: show.has('capacity') ? [] : listTags('taints', 'soft'),
+    taints: listTags('taints', 'soft'),
     verdicts: lacksVerdicts ? reviewed.map(({ name }) => name) : [],
     scores: lacksScores ? reviewed.filter(({ score }) => score).map(({ name }) => name) : [],
   };

@@ -7,30 +7,44 @@ import { range } from 'd3-array';
 import { sumBy } from '../../../sim/base/kernel/lists';
 import type { PlacementPod } from '../../../sim/cluster/inspection/scheduler/placementView';
 import { toMilliValue } from '../../../sim/kube/api/quantity';
-import { type Area, clamp, getCenter, type Point } from '../../../viz/geometry';
+import { type Area, getCenter, type Point } from '../../../viz/geometry';
 import { FADE_SPLIT_FRACTION } from '../../../viz/interpolateMarks';
-import { BASE_FONT_SIZE, createKitMark } from '../../../viz/kit/kitMark';
+import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
-import { assignLayer, type Mark, markText } from '../../../viz/marks';
+import { assignLayer, type Mark } from '../../../viz/marks';
 import { keepHighest } from '../../../viz/omissions';
-import { measureMarks, placeRow, splitRow, splitStack } from '../../../viz/stack';
+import { measureMarks, measureTracks, placeRow, splitRow, splitStack } from '../../../viz/stack';
+import { measureText } from '../../../viz/text';
 import { createPodBlockMark, DELETE_SPACE, type PodBlock } from '../node-columns/podBlock';
+import { createEmptySlot, createQueueBand, QUEUE_PADDING } from '../node-columns/queueBand';
 import { toPodItems } from '../node-columns/smallPods';
-import { isUnscheduled, type PlacementContext, type Spread } from './placementContext';
+import {
+  comparesWorkloads,
+  hasDomains,
+  hasSchedulers,
+  isUnscheduled,
+  type PlacementContext,
+  type Spread,
+} from './placementContext';
 import {
   describeElapsedTime,
+  describeRequirements,
   getReplicaKey,
+  getShortName,
   layoutCells,
-  layoutVacatedSlot,
 } from './placementItems';
 import { getNodeLayer, toBlock } from './placementNodes';
-import { MAX_NODE_SCORE, sumShownScores } from './placementScores';
+import { listSchedulerQueues, type SchedulerQueue } from './placementSchedulers';
+import { getPull } from './placementScores';
 
-export const QUEUE_PADDING = 4;
-const TITLE_WIDTH = 104;
+/** By the lines of text that a waiting pod has room for. */
+const BAND_HEIGHT = { oneLine: 30, twoLines: 42, threeLines: 56 };
+const BAND_GAP = 3;
+/** With these layers, the nodes need the height more than the queue does. */
+const TALL_NODE_LAYERS = ['terms', 'taintMatch', 'rollout'];
 const ELAPSED_WIDTH = 84;
 /** The replicas of a spread constraint are alike, so they need little more than a name. */
-const SLOT_WIDTH = { replica: 56, withoutHandle: 84, min: 100, max: 150, underRule: 180 };
+const SLOT_WIDTH = { replica: 56, withoutHandle: 68, min: 100, max: 150, wide: 180 };
 
 interface QueueEntry {
   readonly block: PodBlock;
@@ -38,48 +52,82 @@ interface QueueEntry {
   readonly item?: PlacementPod;
 }
 
-/** The returned `port` is where arrows start: below the pod whose scheduling is shown. */
-export function layoutQueue(
-  ctx: PlacementContext,
-  queueArea: Area,
-): { marks: Mark[]; port: Point } {
-  const elapsed = ctx.show.has('later') ? describeElapsedTime(ctx) : undefined;
-  const [, row] = splitStack(queueArea, [QUEUE_PADDING, {}, QUEUE_PADDING]);
-  const [, slotsArea] = splitRow(row, [
+function measureBand(ctx: PlacementContext): number {
+  const { show, allLayers, isNarrow } = ctx;
+  if (hasSchedulers(ctx)) return BAND_HEIGHT.twoLines;
+  if (comparesWorkloads(show)) return BAND_HEIGHT.threeLines;
+  const isLow =
+    allLayers.has('talk') ||
+    (isNarrow && hasDomains(ctx)) ||
+    TALL_NODE_LAYERS.some((layer) => show.has(layer));
+  return BAND_HEIGHT[isLow ? 'oneLine' : 'twoLines'];
+}
+
+function listQueues(ctx: PlacementContext): SchedulerQueue[] {
+  const queues = hasSchedulers(ctx) ? listSchedulerQueues(ctx) : [];
+  if (queues.length > 0) return queues;
+  return [
+    {
+      id: 'queue',
+      layer: getNodeLayer(ctx),
+      title: ['kube-scheduler'],
+      tone: 'scheduler',
+      pods: listNewPods(ctx),
+    },
+  ];
+}
+
+export function measureQueues(ctx: PlacementContext): number {
+  return measureTracks(
+    listQueues(ctx).map(() => measureBand(ctx)),
+    BAND_GAP,
+  );
+}
+
+/**
+ * Draws a band for each scheduler. The returned `port` is where arrows start: below the pod whose
+ * scheduling is shown.
+ */
+export function layoutQueues(ctx: PlacementContext, box: Area): { marks: Mark[]; port: Point } {
+  const queues = listQueues(ctx);
+  const rows = splitStack(
+    box,
+    queues.map(() => ({})),
+    { gap: BAND_GAP },
+  );
+  const bands = queues.map((queue, i) => layoutBand(ctx, queue, rows[i] ?? box, i === 0));
+  const slot = bands.find(({ subjectSlot }) => subjectSlot)?.subjectSlot ?? box;
+  return {
+    marks: bands.flatMap(({ marks }) => marks),
+    port: { x: getCenter(slot).x, y: box.y + box.height },
+  };
+}
+
+/** The title of the only scheduler gives way to its pods. */
+function layoutBand(ctx: PlacementContext, queue: SchedulerQueue, band: Area, isFirst: boolean) {
+  const elapsed = isFirst && ctx.show.has('later') ? describeElapsedTime(ctx) : undefined;
+  const titleWidth =
+    3 * QUEUE_PADDING +
+    Math.max(...queue.title.map((line) => measureText(line, BASE_FONT_SIZE, 'strong')));
+  const [, row] = splitStack(band, [QUEUE_PADDING, {}, QUEUE_PADDING]);
+  const [, slotsArea, , clock] = splitRow(row, [
     QUEUE_PADDING,
     {},
+    hasSchedulers(ctx) ? titleWidth : 0,
     QUEUE_PADDING + (elapsed ? ELAPSED_WIDTH : 0),
   ]);
-  const entries = ctx.spread ? listReplicas(ctx, ctx.spread) : toEntries(ctx, listNewPods(ctx));
-  const { marks, subjectSlot = queueArea } = layoutSlots(ctx, entries, slotsArea);
+  const entries = ctx.spread ? listReplicas(ctx, ctx.spread) : toEntries(ctx, queue.pods);
+  const { marks, subjectSlot } = layoutSlots(ctx, entries, slotsArea);
   const used = measureMarks(marks);
-  const right = { x: queueArea.x + queueArea.width - 2 * QUEUE_PADDING, y: getCenter(queueArea).y };
-  const hasTitle = !elapsed && used.x + used.width + TITLE_WIDTH <= slotsArea.x + slotsArea.width;
-  const title = markText(
-    'kube-scheduler',
-    right.x - queueArea.x,
-    queueArea.height / 2,
-    BASE_FONT_SIZE,
-    'right strong tone',
-  );
-  const frame = createKitMark(
-    'box',
-    { id: 'queue', layer: getNodeLayer(ctx) },
-    'scheduler',
-    queueArea,
-    {
-      body: { radius: 8, fill: 'wash', stroke: 'tone' },
-      texts: hasTitle ? [title] : [],
-    },
-  );
+  const hasTitle = hasSchedulers(ctx) || used.x + used.width + titleWidth <= clock.x;
+  const titleEnd = clock.x - QUEUE_PADDING - band.x;
+  const frame = createQueueBand({ ...queue, title: hasTitle ? queue.title : [], titleEnd }, band);
+  const right = { x: band.x + band.width - 2 * QUEUE_PADDING, y: getCenter(band).y };
+  // The title fades out before a pod appears in its place.
+  const timedFrame: Mark = { ...frame, timeSpan: [FADE_SPLIT_FRACTION, 1] };
   return {
-    // The title fades out before a pod appears in its place.
-    marks: [
-      { ...frame, timeSpan: [FADE_SPLIT_FRACTION, 1] },
-      ...marks,
-      ...(elapsed ? [createLabelMark(elapsed, right)] : []),
-    ],
-    port: { x: getCenter(subjectSlot).x, y: queueArea.y + queueArea.height },
+    marks: [timedFrame, ...marks, ...(elapsed ? [createLabelMark(elapsed, right)] : [])],
+    subjectSlot,
   };
 }
 
@@ -88,7 +136,7 @@ function listNewPods({ podGroups, pods }: PlacementContext): PlacementPod[] {
   return [...new Set([...podGroups.flat(), ...pods.filter(isUnscheduled)])];
 }
 
-export function toEntries(ctx: PlacementContext, pods: readonly PlacementPod[]): QueueEntry[] {
+function toEntries(ctx: PlacementContext, pods: readonly PlacementPod[]): QueueEntry[] {
   return pods.map((item) => ({ item, block: toBlock(ctx, item) }));
 }
 
@@ -125,20 +173,28 @@ function listReplicas(ctx: PlacementContext, spread: Spread): QueueEntry[] {
  * If not all entries fit, the slots of pods that are already placed are dropped first. Waiting pods
  * without a slot become small shapes without a name.
  */
-export function layoutSlots(ctx: PlacementContext, entries: readonly QueueEntry[], row: Area) {
+function layoutSlots(ctx: PlacementContext, entries: readonly QueueEntry[], row: Area) {
   const isWaiting = ({ item }: QueueEntry) => item === undefined || isUnscheduled(item);
   const rank = (entry: QueueEntry) => Number(entry.item === ctx.subject) + Number(isWaiting(entry));
   const availableWidth = row.width + QUEUE_PADDING;
-  const minWidth = SLOT_WIDTH[ctx.show.has('controls') ? 'withoutHandle' : 'min'];
+  const minWidth =
+    SLOT_WIDTH[
+      ctx.show.has('capacity')
+        ? 'max'
+        : ctx.show.has('controls') || hasSchedulers(ctx)
+          ? 'withoutHandle'
+          : 'min'
+    ];
   const capacity = Math.max(
     1,
     Math.floor(availableWidth / (ctx.spread ? SLOT_WIDTH.replica : minWidth)),
   );
   const isCrowded = entries.filter(isWaiting).length > capacity;
   const kept = keepHighest(entries, isCrowded ? 1 : capacity, rank);
-  const maxPitch = SLOT_WIDTH[isCrowded ? 'min' : ctx.isNarrow ? 'underRule' : 'max'];
+  const maxPitch =
+    SLOT_WIDTH[isCrowded ? 'min' : ctx.isNarrow || comparesWorkloads(ctx.show) ? 'wide' : 'max'];
   const pitch = Math.min(maxPitch, availableWidth / kept.length);
-  const indent = isCrowded ? 0 : getHorizontalBias(ctx) * (availableWidth - pitch * kept.length);
+  const indent = isCrowded ? 0 : getPull(ctx) * (availableWidth - pitch * kept.length);
   const [, line] = splitRow(row, [indent, {}]);
   const slots = splitRow(line, [...kept.map(() => pitch - QUEUE_PADDING), {}], {
     gap: QUEUE_PADDING,
@@ -156,13 +212,13 @@ export function layoutSlots(ctx: PlacementContext, entries: readonly QueueEntry[
   };
 }
 
-/**
- * The waiting pod's position, from 0 (left) to 1 (right). With the layer `pull`, it moves toward
- * the one of two nodes that has the higher score.
- */
-function getHorizontalBias(ctx: PlacementContext): number {
-  if (!ctx.allLayers.has('pull')) return 0;
-  const [first = 0, second = 0] = ctx.nodes.map((node) => sumShownScores(ctx, node));
-  const scoreLead = ctx.show.has('pull') ? clamp((second - first) / MAX_NODE_SCORE, -1, 1) : 0;
-  return 0.5 + 0.5 * scoreLead;
+/** The outline of a new pod that has left for its node. It keeps what the pod asked for. */
+function layoutVacatedSlot(ctx: PlacementContext, item: PlacementPod, slot: Area): Mark {
+  const parts = [getShortName(ctx, item), `→ ${item.pod.spec.nodeName}`];
+  const fitsOneLine =
+    measureText(parts.join(' '), BASE_FONT_SIZE) <= slot.width - 3 * QUEUE_PADDING;
+  const lineCount = slot.height > BAND_HEIGHT.oneLine ? 2 : 1;
+  const journey = fitsOneLine ? [parts.join(' ')] : parts.slice(0, lineCount);
+  const lines = [...journey, ...describeRequirements(ctx, item)];
+  return createEmptySlot({ id: `left ${item.pod.metadata.uid}` }, lines, slot);
 }

@@ -2,17 +2,46 @@
 
 import { formatResourceAmount } from '../../../explain/refusalTexts';
 import type { PlacementPod } from '../../../sim/cluster/inspection/scheduler/placementView';
-import type { Point } from '../../../viz/geometry';
+import { getColumn } from '../../../viz/arrange';
+import type { Area, Point } from '../../../viz/geometry';
 import type { Paragraph } from '../../../viz/kit/note';
 import type { Mark } from '../../../viz/marks';
 import type { PlacementContext } from './placementContext';
 import { isUnscheduled } from './placementContext';
-import { layoutNote } from './placementItems';
+import { buildPodItem, layoutNote } from './placementItems';
 import { formatCpu } from './placementTexts';
 import { listRules, type Rule } from './podRules';
 
+/**
+ * Draws the pods' scheduling rules: above the queue in a narrow picture, and otherwise beside it
+ * under each pod's name.
+ */
+export function layoutPodRules(ctx: PlacementContext, space: Area): Mark[] {
+  const { podGroups, isNarrow } = ctx;
+  let { y } = space;
+  return podGroups.flatMap((group, i) => {
+    if (isNarrow) {
+      const hasRules = (other: typeof group) =>
+        layoutGroupNotes(ctx, other, space, space.width).length > 0;
+      const column =
+        podGroups.filter(hasRules).length > 1 ? getColumn(space, i, podGroups.length, 8) : space;
+      return layoutGroupNotes(ctx, group, column, column.width);
+    }
+    const { metadata } = group[0].pod;
+    const notes = layoutGroupNotes(
+      ctx,
+      group,
+      { x: space.x, y },
+      space.width,
+      metadata.ownerReferences ? buildPodItem(ctx, group[0]).workload : metadata.name,
+    );
+    y += notes.reduce((sum, { height }) => sum + height + 6, 0);
+    return notes;
+  });
+}
+
 /** The `needs` layer has one list of all that is required, and `rules` has each rule by its kind. */
-export function layoutRules(
+function layoutRules(
   ctx: PlacementContext,
   item: PlacementPod,
   at: Point,
@@ -47,7 +76,7 @@ function listNeeds(ctx: PlacementContext, item: PlacementPod): Rule {
 }
 
 /** A group's rules, and the node that preemption is freeing for it. */
-export function layoutGroupNotes(
+function layoutGroupNotes(
   ctx: PlacementContext,
   group: PlacementContext['podGroups'][number],
   at: Point,

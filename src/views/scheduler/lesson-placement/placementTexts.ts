@@ -16,6 +16,7 @@ const en = {
   asking: (node: string) => `The scheduler checks ${node}.`,
   needs: 'Needs',
   memory: (amount: string) => `${amount} memory`,
+  memoryAndDisk: (memory: string, disk: string) => `${memory} memory, ${disk} disk`,
   does: {
     filter: 'A node that does not match is filtered out.',
     score: 'A node that matches gets a higher score.',
@@ -23,14 +24,11 @@ const en = {
   fits: 'Fits',
   /** By plugin, for a reader who does not know its term yet. */
   plainRefusals: {
-    NodeUnschedulable: 'Closed',
-    TaintToleration: 'Reserved',
-    NodeResourcesFit: 'Too little room',
+    NodeUnschedulable: 'closed',
+    TaintToleration: 'reserved',
+    NodeResourcesFit: 'no room',
   } as Readonly<Record<string, string>>,
-  tolerated: 'Taint tolerated',
   free: (cpu: string) => `${cpu} free`,
-  lacks: (label: string) => `Lacks ${label}`,
-  runs: (app: string) => `Already runs ${app}`,
   label: 'a label. Pods can select nodes that have it.',
   effects: {
     NoSchedule: 'no new pod is scheduled here unless it tolerates this taint.',
@@ -52,17 +50,10 @@ const en = {
   whenPlaced: 'the rule applies when the pod is scheduled.',
   whenRunning: 'once the pod runs, the scheduler does not check again.',
 
-  score: (total: number, isBest: boolean) => `Score ${total}${isBest ? ', highest' : ''}`,
-  scoreHints: {
-    room: 'scores the CPU and memory that would stay unrequested, from 0 to 100.',
-    image: 'scores images that the node has already pulled, from 0 to 100.',
-  },
+  surplus: (node: string) => `When ${node} got its top pod:`,
   imageTag: 'Has the image',
   hasImage: (name: string) => `this node has already pulled ${name}.`,
-  weightHint: (weight: number) => `Its weight is ${weight}.`,
   sum: 'Total',
-  tie: 'Total (tie)',
-  sumHint: 'The sum of the scores above. The highest wins; a tie is broken at random.',
   scoresCaption: 'Scores, multiplied by their weights',
   cpuCaption: 'Requested and allocatable CPU',
   cpus: ['Requested', 'Allocatable'],
@@ -81,8 +72,11 @@ const en = {
   counted: (count: number) => `The constraint counts ${count} here, even if no pod can go here.`,
   notCounted: 'Not counted',
   honorHint: 'With nodeTaintsPolicy: Honor, a node with an untolerated taint is not counted.',
-  skew: (count: number, min: number) =>
-    `Skew ${count}\u00a0−\u00a0${min}\u00a0=\u00a0${count - min}`,
+  /** From the longest wording to the shortest. */
+  skew: (count: number, min: number) => [
+    `skew ${count} − ${min} = ${count - min}`,
+    `skew ${count - min}`,
+  ],
   request: 'Request',
   response: 'Response',
   roundTrip: (pod: string, peer: string, took: string) =>
@@ -147,6 +141,7 @@ const ko: PlacementTexts = {
   asking: (node) => `스케줄러가 ${node} 노드를 확인해요.`,
   needs: '필요 조건',
   memory: (amount) => `메모리 ${amount}`,
+  memoryAndDisk: (memory, disk) => `메모리 ${memory}, 디스크 ${disk}`,
   does: {
     filter: '조건에 맞지 않는 노드는 제외돼요.',
     score: '조건에 맞는 노드는 점수를 더 받아요.',
@@ -157,10 +152,7 @@ const ko: PlacementTexts = {
     TaintToleration: '전용 노드',
     NodeResourcesFit: '자리 부족',
   },
-  tolerated: '톨러레이션 일치',
   free: (cpu) => `${cpu} 남음`,
-  lacks: (label) => `${label} 없음`,
-  runs: (app) => `이미 ${app} 있음`,
   label: '레이블이에요. 파드는 이 레이블이 있는 노드를 선택할 수 있어요.',
   effects: {
     NoSchedule: '톨러레이션이 없는 새 파드는 여기에 배치되지 않아요.',
@@ -180,17 +172,10 @@ const ko: PlacementTexts = {
   whenPlaced: '파드를 스케줄링할 때 적용하는 규칙이에요.',
   whenRunning: '파드가 실행된 뒤에는 스케줄러가 다시 확인하지 않아요.',
 
-  score: (total, isBest) => `${total}점${isBest ? ', 최고점' : ''}`,
-  scoreHints: {
-    room: '요청되지 않고 남을 CPU와 메모리에 0~100점을 줘요.',
-    image: '노드가 이미 내려받은 이미지에 0~100점을 줘요.',
-  },
+  surplus: (node) => `${node}의 맨 위 파드를 배치할 때:`,
   imageTag: '이미지 있음',
   hasImage: (name) => `이 노드는 ${name} 이미지를 이미 내려받았어요.`,
-  weightHint: (weight) => `가중치는 ${weight}배예요.`,
   sum: '합계',
-  tie: '합계(동점)',
-  sumHint: '위 점수의 합이에요. 최고점 노드를 고르고, 동점이면 무작위로 골라요.',
   scoresCaption: '가중치를 곱한 점수',
   cpuCaption: '요청된 CPU와 할당 가능한 CPU',
   cpus: ['요청량', '할당 가능량'],
@@ -209,7 +194,7 @@ const ko: PlacementTexts = {
   counted: (count) => `파드를 배치할 수 없는 곳이어도 여기를 ${count}개로 집계해요.`,
   notCounted: '집계 안 함',
   honorHint: 'nodeTaintsPolicy: Honor에서는 테인트로 파드를 막는 노드를 집계하지 않아요.',
-  skew: (count, min) => `차이 ${count}\u00a0−\u00a0${min}\u00a0=\u00a0${count - min}`,
+  skew: (count, min) => [`차이 ${count} − ${min} = ${count - min}`, `차이 ${count - min}`],
   request: '요청',
   response: '응답',
   roundTrip: (pod, peer, took) => `${pod} 파드가 ${peer} 파드의 응답을 ${took} 뒤에 받았어요.`,

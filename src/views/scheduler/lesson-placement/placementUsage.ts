@@ -55,7 +55,6 @@ export function layoutNodeWithUsage(
   const { marks, domains, cpuHeight } = layoutNodes(
     { ...ctx, nodes: [node] },
     splitRow(box, tracks)[0],
-    0,
   );
   const heightPerMilliCpu = cpuHeight / MILLI_CPU_PER_CPU;
   const [, row] = splitStack(box, [
@@ -77,6 +76,7 @@ export function layoutNodeWithUsage(
   const callouts = layoutCallouts(ctx, reservations, splitStack(labelColumn, [{}, used.height])[0]);
   return {
     domains,
+    cpuHeight,
     marks: [
       ...marks
         .filter(({ key }) => !callouts.some((callout) => callout.key === key))

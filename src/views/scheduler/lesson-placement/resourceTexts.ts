@@ -1,5 +1,5 @@
 /**
- * The labels about requests, limits, usage and resource scores in the lessons' scheduling figure,
+ * The labels about requests, limits and usage in the lessons' scheduling figure,
  * and the format of their amounts.
  */
 
@@ -16,7 +16,7 @@ export function formatAmount(resource: string, amount: number): string {
 }
 
 const en = {
-  resources: { cpu: 'CPU', memory: 'Memory', 'ephemeral-storage': 'Disk' },
+  resources: { cpu: 'CPU', memory: 'Memory' },
   schedulerTitle: 'The scheduler counts requests',
   kernelTitle: 'The kernel enforces limits',
   limit: (amount: string) => `limit ${amount}`,
@@ -45,24 +45,10 @@ const en = {
   nodeSize: (cpu: string) => `Node: ${cpu}`,
   limitSum: (cpu: string) => `Limits: ${cpu}`,
   limitSumHint: 'The sum of the pods’ CPU limits. Nothing keeps it within the node’s size.',
-
-  comparison: (resource: string, total: string, size: string) =>
-    `${resource}: the pods request ${total} in all, and the node has ${size}.`,
-
-  /** `room` is the layer that shows the score of NodeResourcesFit. */
-  pluginNames: { room: 'Resources', image: 'Image' },
-  fractionNames: {
-    LeastAllocated: (resource: string) => `${resource} left`,
-    MostAllocated: (resource: string) => `${resource} taken`,
-  },
-  fractionHints: {
-    LeastAllocated: 'scores the share that would stay free, with the new pod on the node.',
-    MostAllocated: 'scores the share that would be requested, with the new pod on the node.',
-  },
 };
 
 const ko: typeof en = {
-  resources: { cpu: 'CPU', memory: '메모리', 'ephemeral-storage': '디스크' },
+  resources: { cpu: 'CPU', memory: '메모리' },
   schedulerTitle: '요청량은 스케줄러가 계산',
   kernelTitle: 'limit은 커널이 적용',
   limit: (amount) => `limit ${amount}`,
@@ -89,19 +75,6 @@ const ko: typeof en = {
   nodeSize: (cpu) => `노드: ${cpu}`,
   limitSum: (cpu) => `limit 합계: ${cpu}`,
   limitSumHint: '파드의 CPU limit을 모두 더한 값이에요. 노드 크기보다 커도 돼요.',
-
-  comparison: (resource, total, size) =>
-    `${resource}: 노드의 ${size} 중에서 파드가 모두 ${total}만큼 요청해요.`,
-
-  pluginNames: { room: '리소스', image: '이미지' },
-  fractionNames: {
-    LeastAllocated: (resource) => `남는 ${resource}`,
-    MostAllocated: (resource) => `예약 ${resource}`,
-  },
-  fractionHints: {
-    LeastAllocated: '새 파드를 넣고도 남는 비율이 점수가 돼요.',
-    MostAllocated: '새 파드까지 넣었을 때 예약된 비율이 점수가 돼요.',
-  },
 };
 
 export const resourceTexts = { en, ko };

@@ -10,24 +10,39 @@ import { podToleratesTaint, toleratesTaint } from '../../../sim/kube/api/helpers
 import type { Pod, Taint, Toleration } from '../../../sim/kube/api/types';
 import type { Area } from '../../../viz/geometry';
 import type { Mark } from '../../../viz/marks';
+import { getPodSpace } from '../node-columns/layoutNodeColumns';
 import { comparisonTexts } from './comparisonTexts';
 import { type Cell, type Field, layoutFieldMatch, measureFieldMatch } from './fieldMatch';
 import { listNodePods, type PlacementContext } from './placementContext';
 import { buildPodItem, getPodMarkKey, isSpared } from './placementItems';
 
+/** A node that cannot keep this much for its name has no table. */
+const MIN_NAME_HEIGHT = 36;
 const FIELDS = ['key', 'value', 'effect'] as const;
 type FieldName = (typeof FIELDS)[number];
 
+/** The height to keep free in a node. */
 export function measureTaintMatch(ctx: PlacementContext, { node }: PlacementNode): number {
-  return node.spec.taints?.length ? measureFieldMatch(ctx) : 0;
+  return ctx.show.has('taintMatch') && node.spec.taints?.length ? measureFieldMatch(ctx) : 0;
+}
+
+/** Each table stands on its node's CPUs. */
+export function layoutTaintMatches(
+  ctx: PlacementContext,
+  { marks, cpuHeight }: { readonly marks: readonly Mark[]; readonly cpuHeight: number },
+): Mark[] {
+  return ctx.nodes.flatMap((node) => {
+    const bin = marks.find(({ key }) => key === node.id);
+    const height = measureTaintMatch(ctx, node);
+    if (bin === undefined || height === 0 || bin.height < height + MIN_NAME_HEIGHT) return [];
+    const taints = (node.node.spec.taints ?? []).map(({ key }) => key);
+    const space = getPodSpace({ taints, milliCpu: node.allocatable.cpu ?? 0 }, bin, cpuHeight);
+    return layoutTaintMatch(ctx, node, { ...space, y: space.y - height, height });
+  });
 }
 
 /** If the node has several taints, shows the one that most restricts the pod. */
-export function layoutTaintMatch(
-  ctx: PlacementContext,
-  { name, node }: PlacementNode,
-  box: Area,
-): Mark[] {
+function layoutTaintMatch(ctx: PlacementContext, { name, node }: PlacementNode, box: Area): Mark[] {
   const { subject: podToPlace, review: schedulingResult, labels } = ctx;
   const texts = comparisonTexts[ctx.lang];
   const taint = greatest(node.spec.taints ?? [], (item: Taint) => {

@@ -1,5 +1,5 @@
 /**
- * The labels about pod affinity, topology spread, rollouts and scheduler choice in the lessons'
+ * The labels about pod affinity, topology spread and rollouts in the lessons'
  * scheduling figure. A list has alternative wordings, from the longest to the shortest.
  */
 
@@ -60,16 +60,9 @@ const en = {
   noCeilingHint: 'More pods only lower a node’s score, and other scores can outweigh that.',
   countedWhileOff: (count: number) => `Off, counts as ${count}`,
 
-  total: (score: number) => `Score ${score}`,
   roundTrip: 'Round trip',
   target: (time: string) => `Target ${time}`,
   targetHint: 'The time from a request to its response. The scheduler does not measure it.',
-
-  unusedScheduler: 'No pod names it',
-  choices: { fuller: 'fuller node', emptier: 'emptier node', only: 'only choice' },
-  scores: (totals: string) => `Scores: ${totals}.`,
-  onlyFitHint: 'Only one node passed the filters, so the strategy made no difference.',
-  lacksCpu: (pod: string, needed: number) => `${pod} needs ${needed} CPU`,
 };
 
 const ko: typeof en = {
@@ -121,16 +114,9 @@ const ko: typeof en = {
   noCeilingHint: '파드가 많은 곳은 점수만 낮아져요. 다른 점수가 높으면 그래도 선택돼요.',
   countedWhileOff: (count) => `꺼져도 ${count}개로 집계`,
 
-  total: (score) => `${score}점`,
   roundTrip: '왕복 시간',
   target: (time) => `목표 ${time}`,
   targetHint: '요청을 보내고 응답을 받기까지 걸린 시간이에요. 스케줄러는 이 시간을 재지 않아요.',
-
-  unusedScheduler: '맡은 파드 없음',
-  choices: { fuller: '더 찬 노드', emptier: '덜 찬 노드', only: '유일한 자리' },
-  scores: (totals) => `점수: ${totals}.`,
-  onlyFitHint: '들어갈 수 있는 노드가 하나뿐이라 전략은 상관없었어요.',
-  lacksCpu: (pod, needed) => `${pod}에 ${needed} CPU 필요`,
 };
 
 export const topologyTexts = { en, ko };

@@ -3,20 +3,20 @@
  * scheduler's pictures in lessons, labs and levels share it.
  */
 
-import { least } from 'd3-array';
+import { least, min } from 'd3-array';
 import type { PictureNode } from '../../../scenario/levels/roles/scheduler';
 import { sumBy } from '../../../sim/base/kernel/lists';
 import { MILLI_CPU_PER_CPU } from '../../../sim/kube/api/quantity';
 import { type Area, area, clamp } from '../../../viz/geometry';
 import { createFrameMark } from '../../../viz/kit/component';
 import { createNodeMark } from '../../../viz/kit/node';
-import { buildStripes, pathData } from '../../../viz/kit/paths';
+import { buildRect, buildStripes, pathData } from '../../../viz/kit/paths';
 import { createTagMark, measureTag, type TagItem } from '../../../viz/kit/tag';
-import { fitMarkText, type Mark } from '../../../viz/marks';
+import { fitMarkText, type Mark, type MarkPart } from '../../../viz/marks';
 import { measureText, truncateText } from '../../../viz/text';
-import { createMemoryGauge, GAUGE_HEIGHT, type NodeMemory } from './memoryGauge';
 import { placeColumns } from './placeColumns';
 import { createPodBlockMark, type PodBlock } from './podBlock';
+import { createResourceGauge, GAUGE_HEIGHT, type ResourceGauge } from './resourceGauge';
 import type { SchedulerLevelTexts } from './schedulerTexts';
 import { layoutSmallPods } from './smallPods';
 
@@ -35,7 +35,7 @@ const NAME_FONT_SIZE = 13;
 /** The vertical offset from the bottom of the node's name to its first tag (a taint or usage). */
 const TAG_OFFSET = { belowStatusLine: 10, belowName: -2 };
 const TAG_FONT_SIZE = 12;
-export const POD_GAP = 3;
+const POD_GAP = 3;
 /** The space for a power handle, at the right of the header. */
 const POWER_SPACE = 22;
 /** A narrower column has its name in the middle, and no power handle beside it. */
@@ -63,23 +63,18 @@ export interface NodeColumn {
   readonly isJoining?: boolean;
   /** It has a taint with the effect `PreferNoSchedule`. */
   readonly isAvoided?: boolean;
-  readonly memory?: NodeMemory;
+  readonly gauges?: readonly ResourceGauge[];
   /** Tags to draw instead of the default ones for taints and usage. */
   readonly tags?: readonly TagItem[];
   /** A text to show instead of the free CPU. It gets a line of its own if it needs one. */
   readonly status?: string;
-  /** The height to reserve below the name, where the caller draws the scheduler's verdict. */
-  readonly verdictHeight?: number;
+  /** The height to keep free above the node's CPUs, for the caller's own marks. */
+  readonly reservedHeight?: number;
   /**
    * If all pods are drawn at one size instead of by request: the number of blocks that fill the
    * node.
    */
   readonly slotCount?: number;
-  /**
-   * Makes the column only as tall as its node's CPU needs, so that a small node looks full when it
-   * is.
-   */
-  readonly isCropped?: boolean;
 }
 
 /** The size of a pod that requests one CPU. */
@@ -113,22 +108,23 @@ export function fillColumns(
   const { width = 0, height = 0 } = least(areas, (box) => box.width) ?? {};
   const measureHeader = (column: NodeColumn) =>
     NAME_HEIGHT +
-    (column.verdictHeight ?? 0) +
     (needsStatusLine(column, width, height) ? STATUS_LINE.height : 0) +
-    (hasTagBesideName(column, width) ? 0 : listTags(column, texts).length * TAG_HEIGHT) +
-    (column.memory ? GAUGE_HEIGHT : 0);
+    (column.gauges?.length ?? 0) * GAUGE_HEIGHT +
+    listTags(column, texts).length * TAG_HEIGHT +
+    (column.reservedHeight ?? 0);
   const measurePodAreaHeight = (subset: readonly NodeColumn[]) =>
     height - Math.max(0, ...subset.map(measureHeader)) - COLUMN_INSET;
-  const maxMilliCpu = Math.max(1, ...columns.map(({ node }) => node.milliCpu));
-  const cpuHeight = Math.max(1, measurePodAreaHeight(columns) / (maxMilliCpu / MILLI_CPU_PER_CPU));
+  // A small node has room to spare for a tall header.
+  const fittingCpuHeight = min(
+    columns.filter(({ node }) => node.milliCpu > 0),
+    (column) => measurePodAreaHeight([column]) / (column.node.milliCpu / MILLI_CPU_PER_CPU),
+  );
+  const cpuHeight = Math.max(1, fittingCpuHeight ?? 1);
   const slotsHeight = measurePodAreaHeight(
     columns.filter(({ slotCount, pods }) => slotCount && pods.length > 0),
   );
   const drawn = columns.map((column, i) => {
-    const { x = 0, y = 0 } = areas[i] ?? {};
-    const croppedFraction = column.isCropped ? 1 - column.node.milliCpu / maxMilliCpu : 0;
-    const crop = croppedFraction * Math.max(0, measurePodAreaHeight(columns));
-    const box = area(x, y + crop, areas[i]?.width ?? width, height - crop);
+    const box = areas[i] ?? area(0, 0, width, height);
     // Use the narrowest column's width, so that pods in slots have the same size in every node.
     const space = getPodSpace(column.node, { ...box, width }, cpuHeight);
     const slots = { ...space, y: space.y + space.height - slotsHeight, height: slotsHeight };
@@ -153,16 +149,6 @@ function measureBesideName({ node, hasHandles }: NodeColumn, width: number): num
   const reservedWidth =
     (hasHandles ? POWER_SPACE : 0) + (node.taints.length > 0 ? STRIPE_WIDTH : 0);
   return width - reservedWidth - measureText(node.name, NAME_FONT_SIZE, 'strong');
-}
-
-/**
- * Whether a node's only tag goes beside its name. Below a verdict, it would read as the verdict's
- * second line.
- */
-function hasTagBesideName(column: NodeColumn, width: number): boolean {
-  const { verdictHeight, tags: [tag, ...others] = [] } = column;
-  if (!verdictHeight || tag === undefined || others.length > 0) return false;
-  return measureTag(tag).width <= measureBesideName(column, width);
 }
 
 function needsStatusLine(column: NodeColumn, width: number, height: number): boolean {
@@ -215,7 +201,7 @@ function layoutNode(
   cpuHeight: number,
   texts: SchedulerLevelTexts,
 ): Mark[] {
-  const { node, pods, memory } = column;
+  const { node, pods, gauges = [] } = column;
   const { name } = node;
   const besideName = measureBesideName(column, bounds.width);
   const isNarrow =
@@ -276,10 +262,7 @@ function layoutNode(
         className: `right ${color}`,
       });
   const tagTop =
-    bounds.y +
-    NAME_HEIGHT +
-    (column.verdictHeight ?? 0) +
-    (hasStatusLine ? TAG_OFFSET.belowStatusLine : TAG_OFFSET.belowName);
+    bounds.y + NAME_HEIGHT + (hasStatusLine ? TAG_OFFSET.belowStatusLine : TAG_OFFSET.belowName);
   const tagWidth = width - left - 2 * COLUMN_INSET;
   const narrowName = truncateText(name, TAG_FONT_SIZE, width - left - 2, 'strong');
   const title = isNarrow
@@ -294,28 +277,44 @@ function layoutNode(
     path: buildStripes(area(0, 0, COLUMN_INSET, height)),
     fill: 'edge',
   } as const;
-  const gaugeAt = { x: bounds.x + left + COLUMN_INSET, y: tagTop + (hasStatusLine ? 0 : 1) };
+  // Only free CPU is blank, so that a small node looks small, and a full node full.
+  const header = area(
+    left + 1,
+    1,
+    width - left - 2,
+    Math.max(0, height - COLUMN_INSET - cpus * cpuHeight - 1),
+  );
+  const cpuParts: MarkPart[] = [
+    { path: buildRect(header), fill: 'panel' },
+    { path: cpuLines.join(''), stroke: 'rule', dash: '4 3' },
+  ];
   return [
     {
       ...mark,
       parts: [
+        ...(column.slotCount ? [] : cpuParts),
         ...(mark.parts ?? []),
         ...(column.isAvoided && !isTainted ? [softStripe] : []),
-        ...(column.slotCount
-          ? []
-          : [{ path: cpuLines.join(''), stroke: 'rule', dash: '4 3' } as const]),
       ],
       texts: [...title, ...statusText],
     },
-    ...(memory?.total ? [createMemoryGauge(name, memory, gaugeAt, tagWidth, texts)] : []),
+    ...gauges.map((gauge, i) => {
+      const y = tagTop + (hasStatusLine ? 0 : 1) + i * GAUGE_HEIGHT;
+      return createResourceGauge(
+        name,
+        gauge,
+        { x: bounds.x + left + COLUMN_INSET, y },
+        tagWidth,
+        texts,
+      );
+    }),
     ...listTags(column, texts).map((tag, i) => {
-      if (hasTagBesideName(column, width)) {
-        const x = bounds.x + width - COLUMN_INSET - measureTag(tag).width;
-        return createTagMark(tag, { x, y: bounds.y + COLUMN_INSET });
-      }
       // A long tag's margins shrink before its text is cut.
       const inset = clamp((width - left - measureTag(tag).width) / 2, 1, COLUMN_INSET);
-      const at = { x: bounds.x + left + inset, y: tagTop + i * TAG_HEIGHT };
+      const at = {
+        x: bounds.x + left + inset,
+        y: tagTop + gauges.length * GAUGE_HEIGHT + i * TAG_HEIGHT,
+      };
       return createTagMark(tag, at, TAG_FONT_SIZE, width - left - 2 * inset);
     }),
   ];

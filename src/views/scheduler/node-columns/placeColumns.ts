@@ -4,6 +4,7 @@
  */
 
 import { sumBy } from '../../../sim/base/kernel/lists';
+import { getColumn } from '../../../viz/arrange';
 import { type Area, area } from '../../../viz/geometry';
 import { splitRow, splitStack } from '../../../viz/stack';
 
@@ -53,4 +54,14 @@ export function placeColumns(
     for (const [j, index] of indexes.entries()) areas[index] = cells[j] ?? inside;
   }
   return { areas, zones: names.map((name, i) => ({ name, box: frames[i] ?? bounds })) };
+}
+
+/** Places `count` columns of one size in several rows. */
+export function wrapColumns(count: number, bounds: Area, rowCount: number, rowGap: number): Area[] {
+  const perRow = Math.ceil(count / rowCount);
+  const tracks = Array.from({ length: Math.ceil(count / perRow) }, () => ({}));
+  const rows = splitStack(bounds, tracks, { gap: rowGap });
+  return Array.from({ length: count }, (_, i) =>
+    getColumn(rows[Math.floor(i / perRow)] ?? bounds, i % perRow, perRow, GAP / 2),
+  );
 }

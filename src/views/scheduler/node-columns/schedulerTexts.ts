@@ -26,10 +26,15 @@ const en = {
   evict: (pod: string) => `Evict \`${pod}\``,
   later: 'arrives later',
   joining: 'joining',
+  resources: { memory: 'memory', 'ephemeral-storage': 'disk' },
   /** From the longest wording to the shortest. */
-  freeMemory: (amount: string) => [`${amount} memory free`, `${amount} free`, amount],
-  memoryLabel: (node: string, free: string, total: string) =>
-    `${node} offers ${total} of memory to pods, and their requests leave ${free}.`,
+  freeAmount: (amount: string, resource: string) => [
+    `${amount} ${resource} free`,
+    `${amount} free`,
+    amount,
+  ],
+  gaugeLabel: (node: string, resource: string, free: string, total: string) =>
+    `${node} offers ${total} of ${resource} to pods, and their requests leave ${free}.`,
   announced: (pod: string) => `${pod} arrives later. The real scheduler cannot know that.`,
   freeCpu: (cpus: number) => (cpus < 0 ? `${-cpus} CPU over` : `${cpus} CPU free`),
   free: (cpus: number) => (cpus < 0 ? `${-cpus} over` : `${cpus} free`),
@@ -113,9 +118,10 @@ const ko: typeof en = {
   evict: (pod) => `\`${pod}\` 축출`,
   later: '도착 예정',
   joining: '등록 중',
-  freeMemory: (amount) => [`메모리 여유 ${amount}`, `여유 ${amount}`, amount],
-  memoryLabel: (node, free, total) =>
-    `${node} 노드가 파드에 주는 메모리 ${total} 중 요청량을 빼고 ${free} 남았어요.`,
+  resources: { memory: '메모리', 'ephemeral-storage': '디스크' },
+  freeAmount: (amount, resource) => [`${resource} 여유 ${amount}`, `여유 ${amount}`, amount],
+  gaugeLabel: (node, resource, free, total) =>
+    `${node} 노드가 파드에 주는 ${resource} ${total} 중 요청량을 빼고 ${free} 남았어요.`,
   announced: (pod) => `${pod} 파드는 나중에 도착해요. 실제 스케줄러는 이를 미리 알 수 없어요.`,
   freeCpu: (cpus) => (cpus < 0 ? `CPU ${-cpus} 초과` : `CPU 여유 ${cpus}`),
   free: (cpus) => (cpus < 0 ? `${-cpus} 초과` : `여유 ${cpus}`),

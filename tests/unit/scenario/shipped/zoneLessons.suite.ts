@@ -113,7 +113,7 @@ test.each([
   ['near-data', 2, ['4\u00a0ms', 'web', 'cache']],
   ['near-data', 4, ['4\u00a0ms', '1\u00a0ms', 'web-2', 'cache']],
   ['near-data', 5, ['power off', 'No response']],
-  ['zone-spread', 6, ['Zone d', '0 pods', 'Fits']],
+  ['zone-spread', 6, ['Zone d', '0 pods', expect.stringMatching(/^fits/)]],
   ['custom-scheduler', 5, ['paker', 'batch', 'Events: <none>']],
   ['two-of-six', 5, ['Not counted', '3 pods', expect.stringMatching(/^web \w\w$/)]],
 ])('%s shows at step %i what it mentions, on a desktop and a phone', (id, number, labels) => {
@@ -193,7 +193,7 @@ test('usage has the scale of the requests, which stay hidden until the guess', (
 test('the verdict is about the pod that was tried last, even if another is newer', () => {
   const marks = createStepLayout('requests-limits', 6)();
   const slot = marks.find(
-    ({ key, texts }) => key.startsWith('left ') && texts[0].text === 'report',
+    ({ key, texts }) => key.startsWith('left ') && texts[0].text.startsWith('report'),
   );
   expect(marks.find(({ key }) => key.startsWith('line ')).key).toContain(
     `strong ${slot.x + slot.width / 2} `,

@@ -53,8 +53,12 @@ const CHECKS: Record<string, (picture: Picture, isPhone: boolean) => void> = {
   },
   place(picture) {
     expectShown(picture, { node: 7, pod: 23 }, '0/7 nodes are available');
-    // Once for each node, and once in the message.
-    expect(count(picture, 'Insufficient cpu')).toBe(8);
+    expect(count(picture, 'Insufficient cpu')).toBe(1);
+    expect(
+      picture.things.filter(
+        ({ entity, label }) => entity.startsWith('verdict-') && label.includes('cpu: needs'),
+      ),
+    ).toHaveLength(7);
   },
   place2: (picture) => expectShown(picture, { node: 2, pod: 9 }, 'frontend', 'cache'),
   gate(picture, isPhone) {

@@ -85,7 +85,7 @@ for (const nodes of [1, 2, 3, 4, 5, 6, 7]) {
         ])) {
           expect(countAll(picture, 'pod') + countOmitted(picture, 'waiting pod'), layer).toBe(pods);
           expect(countAll(picture, 'node'), layer).toBe(nodes);
-          expect(picture.text, layer).toMatch(/Insufficient cpu|filter result/);
+          expect(picture.text, layer).toMatch(/only 0\.4|filter result/);
         }
     },
   );

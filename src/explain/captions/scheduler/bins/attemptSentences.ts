@@ -10,10 +10,8 @@ import {
 } from '../../../../diagnosis/clusterStatus';
 import { isWorking } from '../../../../diagnosis/instances';
 import { sumBy } from '../../../../sim/base/kernel/lists';
-import type {
-  AttemptVerdicts,
-  RefusalCause,
-} from '../../../../sim/cluster/inspection/scheduler/verdicts';
+import type { RefusalCause } from '../../../../sim/cluster/inspection/scheduler/nodeVerdict';
+import type { AttemptVerdicts } from '../../../../sim/cluster/inspection/scheduler/verdicts';
 import type { Snapshot } from '../../../../sim/control-plane/scheduler/types';
 import { getPodRequests } from '../../../../sim/kube/api/helpers/podRequests';
 import { MILLI_CPU_PER_CPU } from '../../../../sim/kube/api/quantity';

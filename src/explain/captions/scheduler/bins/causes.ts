@@ -1,11 +1,9 @@
 /** Finds what made the difference in a scheduling attempt, so that no other cause is named. */
 
 import { sumBy } from '../../../../sim/base/kernel/lists';
+import { NOT_READY_TAINT } from '../../../../sim/cluster/inspection/scheduler/nodeVerdict';
 import { reviewScheduling } from '../../../../sim/cluster/inspection/scheduler/review';
-import {
-  type AttemptVerdicts,
-  NOT_READY_TAINT,
-} from '../../../../sim/cluster/inspection/scheduler/verdicts';
+import type { AttemptVerdicts } from '../../../../sim/cluster/inspection/scheduler/verdicts';
 import { getProfileForPod } from '../../../../sim/control-plane/scheduler/framework/profile';
 import type {
   NodeScore,

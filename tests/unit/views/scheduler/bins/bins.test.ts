@@ -14,7 +14,6 @@ import {
   getNodePage,
   layoutSchedulerBins,
 } from '../../../../../src/views/scheduler/bins/layoutSchedulerBins';
-import { listPluginRows } from '../../../../../src/views/scheduler/bins/ScoreTable';
 import { areasOverlap, containsArea } from '../../../../../src/viz/geometry';
 import { runTouches } from '../../../../support/captions';
 import { findMarkProblems } from '../../../../support/geometry';
@@ -318,18 +317,23 @@ test('the pages of a large cluster reach every node', () => {
   expect(nodeInView).toBe('node-ax');
 });
 
-test('a score unfolds into its plugins, with the one that decided first', () => {
-  const rows = listPluginRows(PLACED.attempt.verdicts.flatMap(({ score }) => score ?? []));
-  expect(rows[0].plugin).toBe('NodeResourcesFit');
-  expect(rows).toContainEqual({
-    plugin: 'TaintToleration',
-    weight: 3,
-    points: [300, 300],
-    spread: 0,
+test.each([
+  [730, 320],
+  [510, 180],
+  [290, 240],
+])('at %i × %i, a score unfolds into points that add up to it', (width, height) => {
+  const size = { width, height };
+  const marks = layoutSchedulerBins({ ...PLACED, size, isScoreUnfolded: true });
+  const totals = PLACED.attempt.verdicts.flatMap(({ node, score }) => {
+    if (score === null) return [];
+    const lines = marks.filter(({ key }) => key.startsWith(`points/${node}/`));
+    const points = lines.slice(0, -1).map(({ texts }) => Number(texts.at(-1).text));
+    const [own, shared] = lines.at(-1).texts[0].text.match(/\d+/g).map(Number);
+    expect(points.reduce((sum, value) => sum + value)).toBe(own);
+    return own + shared;
   });
-  expect([0, 1].map((i) => rows.reduce((sum, { points }) => sum + points[i], 0))).toEqual([
-    409, 422,
-  ]);
+  expect(totals).toEqual([409, 422]);
+  expect(findMarkProblems({ marks, ...size })).toEqual([]);
 });
 
 test.each([730, 362])(

@@ -99,13 +99,12 @@ describe('a toleration against a taint', () => {
     expect(readText(marks, 'taint-small-node-0')).toBe('repair');
   });
 
-  test('has its own room between the queue and the node', () => {
+  test('is inside its node, below the name', () => {
     const marks = draw('taintMatch', {});
-    const [queue, node] = ['queue', 'node/small'].map((key) => getMark(marks, key));
-    for (const { y, height } of marks.filter(({ layer }) => layer === 'taintMatch')) {
-      expect(y).toBeGreaterThan(queue.y + queue.height);
-      expect(y + height).toBeLessThanOrEqual(node.y);
-    }
+    const node = getMark(marks, 'node/small');
+    const belowName = { ...node, y: node.y + 30, height: node.height - 30 };
+    const table = marks.filter(({ layer }) => layer === 'taintMatch');
+    expect(table.filter((mark) => containsArea(belowName, mark))).toHaveLength(11);
     expect(hasMark(marks, 'taint-tall-node-0')).toBe(false);
   });
 });
@@ -118,23 +117,12 @@ describe('controls', () => {
     return { marks, frames: controls.map(({ name }) => getMark(marks, `control-frame/${name}`)) };
   }
 
-  test('stand on their things, and are the only handles', () => {
-    const { marks, frames } = drawControls('pod/train', 'scheduler', 'node/tall');
-    const node = getMark(marks, 'node/tall');
-    const places = [
-      getMark(marks, 'card-frame-pods'),
-      getMark(marks, 'card-frame-scheduler'),
-      { ...node, y: node.y + node.height },
-    ];
-    expect(places.map((place, i) => containsArea(place, frames[i]))).toEqual([true, true, true]);
+  test('have a card for each thing, and are the only handles', () => {
+    const things = ['pod/train', 'scheduler', 'node/tall'];
+    const { marks, frames } = drawControls(...things);
+    const cards = things.map((thing) => getMark(marks, `card-${thing}`));
+    expect(cards.map((card, i) => containsArea(card, frames[i]))).toEqual([true, true, true]);
     expect(marks.filter(({ handle }) => handle)).toHaveLength(6);
-  });
-
-  test.each([
-    ['pod/train', 'goes into the pod spec'],
-    ['scheduler', 'train waits here'],
-  ])('on %s make the card of the pod say "%s"', (thing, words) => {
-    expect(getMark(drawControls(thing).marks, 'card-pods').target.label).toContain(words);
   });
 
   test('of one node stay apart and inside the picture', () => {

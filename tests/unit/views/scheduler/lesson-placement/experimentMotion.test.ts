@@ -65,11 +65,16 @@ test('a replica that waited before the update is old, and uses up maxUnavailable
   expect(readText(frames.at(-1), 'deadlock')).toContain('maxUnavailable 1');
 });
 
-test('a pod waits at its scheduler with the height that it will have on a node', async () => {
-  const frames = await drawFrames('custom-scheduler', [0, 1, 0]);
-  expect(listPods(frames[0])).toHaveLength(4);
-  for (const { key, height } of listPods(frames[0]))
-    expect(height).toBeCloseTo(getMark(frames.at(-1), key).height, 0);
+test('a pod waits in the queue of the scheduler that it names', async () => {
+  const [marks] = await drawFrames('custom-scheduler', [0, 1, 0]);
+  const listWaiting = (scheduler: string) =>
+    listPods(marks)
+      .filter((pod) => containsArea(getMark(marks, `desk-${scheduler}`), pod))
+      .map(({ texts }) => texts[0].text);
+  expect(['default-scheduler', 'packer'].map(listWaiting)).toEqual([
+    ['backup', 'report'],
+    ['batch'],
+  ]);
 });
 
 test('the chosen area fits its node before the run', async () => {

@@ -9,7 +9,7 @@ import { SHIPPED } from '../../../scenario/shipped/shipped';
 
 const INPUTS = SHIPPED.map((scenario) => ({ scenario, seed: scenario.seed, actions: [] }));
 
-/** Returns the words inside each node at the end of the run. */
+/** Returns the verdict of each node, and the words inside it, at the end of the run. */
 async function readNodes(id: string, choices: string): Promise<string[]> {
   const input = INPUTS.find(({ scenario }) => scenario.id === id);
   const lessonStep = input.scenario.lesson.findIndex((step) => step.experiment);
@@ -33,34 +33,27 @@ async function readNodes(id: string, choices: string): Promise<string[]> {
     .filter(({ className }) => className.includes('kit-node'))
     .map((node) =>
       marks
-        .filter((mark) => containsArea(node, mark))
+        .filter(
+          (mark) =>
+            containsArea(node, mark) ||
+            mark.target?.entity === node.key.replace('node/', 'verdict-'),
+        )
         .flatMap(({ texts = [] }) => texts.map(({ text }) => text))
         .join('|'),
     );
 }
 
 test.each([
+  ['taints', 'NoExecute a100 any', [/score.*evicted: web/, /score.*train.*web.*replacement/]],
+  ['taints', 'NoSchedule t4 gpu', [/^tainted.*type: gpu.*web.*stays/, /^lacks type: gpu/]],
+  ['taints', 'PreferNoSchedule none any', [/score \d\d\|.*web.*stays/, /score \d{3}\|.*train/]],
+  ['taints', 'PreferNoSchedule none gpu', [/^fits.*web.*stays\|train/, /^lacks/]],
   [
-    'taints',
-    'NoExecute a100 any',
-    [
-      /evicted: web\|Allowed, lower score$/,
-      /^large-node\|3 CPU free\|Best score\|train.*web.*replacement/,
-    ],
+    'zone-spread',
+    '1 ScheduleAnyway',
+    [/power off/, /^b-large(\|shop){4}$/, /^c-small(\|shop){2}$/],
   ],
-  [
-    'taints',
-    'NoSchedule t4 gpu',
-    [/type: gpu\|Blocked by the taint\|web.*stays/, /Lacks “type: gpu”$/],
-  ],
-  ['taints', 'PreferNoSchedule none any', [/Taint lowers the score\|web.*stays/, /Best score/]],
-  [
-    'taints',
-    'PreferNoSchedule none gpu',
-    [/Avoided, but allowed\|web.*stays\|train\|1 CPU$/, /Lacks/],
-  ],
-  ['zone-spread', '1 ScheduleAnyway', [/^(?!.*free)/, /\|28 CPU free/, /\|2 CPU free/]],
-  ['near-data', 'node required', [/4 CPU free.*Outside/, /Outside/, /cache/]],
+  ['near-data', 'node required', [/^Pod affinity/, /^Pod affinity/, /^no CPU free.*cache/]],
 ])('%s with %s', async (id, choices, patterns) => {
   expect(await readNodes(id, choices)).toEqual(patterns.map((item) => expect.stringMatching(item)));
 });

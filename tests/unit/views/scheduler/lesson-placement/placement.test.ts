@@ -194,13 +194,9 @@ test('each node has its verdict above it, and only the chosen one is the schedul
       ({ texts, className }) => `${texts?.[0]?.text} ${className.split('tone-')[1]}`,
     );
   };
-  expect(getResults('taints', 2)).toEqual([
-    'Insufficient cpu fail',
-    'Untolerated taint fail',
-    'Fits muted',
-  ]);
-  expect(getResults('taints', 3).at(-1)).toBe('Fits scheduler');
-  expect(getResults('affinity', 3)).toEqual(['Insufficient cpu fail', 'Label mismatch fail']);
+  expect(getResults('taints', 2)).toEqual(['no CPU free fail', 'tainted fail', 'fits muted']);
+  expect(getResults('taints', 3).at(-1)).toBe('fits scheduler');
+  expect(getResults('affinity', 3)).toEqual(['no CPU free fail', 'lacks disk: ssd fail']);
 });
 
 test('a pod’s block is as high as its CPU request', () => {
@@ -227,14 +223,14 @@ test('a pod that is being preempted counts its grace period down', () => {
   expect(Number(left)).toBeLessThan(30);
 });
 
-test('nine nodes are a grid, with their results inside', () => {
-  const marks = getStep('feasible', 3).marks({ bounds: getCanvas(1_126, 432) });
-  const nodes = marks.filter(({ layer, handle }) => layer === 'nodes' && !handle);
-  const results = marks.filter(({ key }) => key.endsWith(' icon'));
-  expect(new Set(nodes.map(({ y }) => y)).size).toBeGreaterThan(1);
-  expect(nodes.map((node) => results.filter((it) => containsArea(node, it)).length)).toEqual(
-    Array(9).fill(1),
-  );
+test('nine nodes take two rows on a phone, each node with its verdict on top', () => {
+  const marks = getStep('feasible', 3).marks({ bounds: getCanvas(370, 328) });
+  const nodes = marks.filter(({ className }) => className.includes('kit-node'));
+  expect([nodes.length, new Set(nodes.map(({ y }) => y)).size]).toEqual([9, 2]);
+  for (const node of nodes) {
+    const verdict = findMark(marks, node.key.replace('node/', 'verdict-'));
+    expect(containsArea({ ...node, y: node.y - 26, height: 26 }, verdict)).toBe(true);
+  }
 });
 
 test('a label is written as in YAML, on the node and in the selector', () => {
@@ -294,12 +290,10 @@ function getTripledScore(): PlacementInput {
   return { ...getStep('score', 4).input, instant: { at, objects } };
 }
 
-test('a score keeps its weight at every size', () => {
-  const input = getTripledScore();
-  const show = new Set([...input.show].filter((layer) => layer !== 'sums'));
-  for (const bounds of [...CANVASES, { ...DESKTOP, width: 280 }]) {
-    const term = findMark(layoutPlacement({ ...input, show, bounds }), 'points-room-node-1');
-    expect(term.texts?.map(({ text }) => text)).toEqual(['Resources', '62 × 3']);
+test('a score is multiplied by its weight at every size', () => {
+  for (const bounds of CANVASES) {
+    const marks = layoutPlacement({ ...getTripledScore(), bounds });
+    expect(findMark(marks, 'points/node-1/NodeResourcesFit').texts[1].text).toBe('62 × 3 = 186');
   }
 });
 
@@ -339,19 +333,19 @@ test('a pod is animated on its way to its node', () => {
 test("the score sums differ by as much as the scheduler's totals", () => {
   const input = getTripledScore();
   const getSum = (node: string) =>
-    findMark(layoutPlacement(input), `points-sums-${node}`).texts?.[1]?.text;
-  expect(['node-1', 'node-2'].map(getSum)).toEqual(['186', '136']);
+    findMark(layoutPlacement(input), `points/${node}/sum`).texts?.[0]?.text;
+  expect(['node-1', 'node-2'].map(getSum)).toEqual(['186 + 400 for all', '136 + 400 for all']);
   const [, one, two] = buildPlacementTable(input).rows.at(-1) ?? [];
   expect(Number(one) - Number(two)).toBe(50);
 });
 
 test.each([
-  ['feasible', 1, 'objects.pods.default/train.spec.nodeName', 'node-d2', /node-d2.*Fits/],
+  ['feasible', 1, 'objects.pods.default/train.spec.nodeName', 'node-d2', /train → node-d2.*fits/],
   ['node-selector', 0, 'pods.nodes.node-3.ready', 2, /^(?!.*disk: ssd).*\|db\b/],
   ['taints', 0, 'objects.pods.default/b.status.phase', 'Running', /\|b 1 CPU\|\|c 1 CPU\|/],
-  ['anti-affinity', 0, 'pods.images.nginx:1.28.scheduled', 0, /(Already runs web.*){3}Pending/],
-  ['score', 0, 'objects.pods.default/model.spec.nodeName', 'node-2', /Total 62.*Total 112/],
-  ['affinity', 0, 'pods.labels.app=search.scheduled', 0, /(Lacks disk: ssd.*){2}Pending/],
+  ['anti-affinity', 0, 'pods.images.nginx:1.28.scheduled', 0, /(\|anti-affinity.*){3}Pending/],
+  ['score', 0, 'objects.pods.default/model.spec.nodeName', 'node-2', /\|62 \+ 400.*\|112 \+ 400/],
+  ['affinity', 0, 'pods.labels.app=search.scheduled', 0, /(lacks disk: ssd.*){2}Pending/],
   ['preemption', 0, 'events.reasons.Preempted.count', 1, /Event of pay-never/],
 ])(
   'the challenge of %s, by button %i, ends with %s = %s',

@@ -1,6 +1,5 @@
 /** With the sentence covered, these layers must say why a try was lost. */
 
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { layoutLimitGauge } from '../../../../../src/views/scheduler/lesson-placement/limitGauge';
 import { layoutPlacement } from '../../../../../src/views/scheduler/lesson-placement/placementLayout';
@@ -11,7 +10,6 @@ import { runExperiment } from '../../../../../src/worker/experiments/experimentR
 import { ScenePlayback } from '../../../../../src/worker/lessons/sceneTiming';
 import { readButtonLesson } from '../../../../support/buttonLessons';
 import { getMark, hasMark, readText, readTone } from '../../../../support/drawnMarks';
-import { parseScenarioOnce } from '../../../../support/parsedScenarios';
 import { SHIPPED } from '../../../scenario/shipped/shipped';
 
 const PHONE = area(0, 0, 358, 280);
@@ -129,41 +127,32 @@ describe('limits', () => {
   });
 });
 
-const readAnswer = (marks: readonly Mark[], key: string) =>
-  `${readText(marks, `answer-${key}`)} (${readTone(marks, `answer-${key}`)})`;
+/** `key` is a node's name, followed by a workload's if there are several. */
+function readVerdict(marks: readonly Mark[], key: string): string {
+  const mark = marks.find(({ target }) => target?.entity === `verdict-${key}`);
+  return `${readText(marks, mark.key)} (${readTone(marks, mark.key)})`;
+}
 
 describe('capacity', () => {
   // This edition has an exact fit, and a node that lacks memory.
   const play = createPlayer('feasible', readButtonLesson('feasible'));
 
-  test('the first pod takes the higher score, and the second sticks out by what it lacks', async () => {
-    const { setup, marks } = await play('8', '16Gi', '50Gi');
-    expect(readText(setup, 'needs-cache')).toBe('CPU 4, memory 10Gi, disk 10Gi');
-    expect(hasMark(setup, 'cpu-new-node train')).toBe(false);
-    const readScore = (node: string) => Number(/\d+/.exec(readAnswer(marks, `cache-${node}`))[0]);
+  test('the first pod takes the higher score, and the second is told what is left', async () => {
+    const { marks } = await play('8', '16Gi', '50Gi');
+    const readScore = (node: string) => Number(/\d+/.exec(readVerdict(marks, `${node}-cache`))[0]);
     expect(readScore('new-node')).toBeGreaterThan(readScore('node-c1'));
-    expect(readAnswer(marks, 'train-new-node')).toBe('Too little CPU (fail)');
-    const [bin, hatch] = [getMark(marks, 'bin-cpu-new-node'), findHatch(marks, 'cpu-new-node')];
-    expect(hatch.y + hatch.height).toBeCloseTo(bin.y);
-    expect(hatch.height / bin.height).toBeCloseTo(1 / 8);
-    expect(findHatch(marks, 'memory-new-node')).toBeUndefined();
+    expect(readVerdict(marks, 'new-node-train')).toBe('train: only 4 CPU free (fail)');
+    expect(readTone(marks, 'memory/new-node')).toBe('muted');
   });
 
-  test('requests are drawn before the run, and every shortage after it', async () => {
+  test('requests and sizes are drawn before the run, and every shortage after it', async () => {
     const { setup, marks } = await play('6', '4Gi', '20Gi');
-    const request = 'request-memory-new-node train';
-    expect(
-      getMark(setup, request).height / getMark(setup, 'bin-memory-new-node').height,
-    ).toBeCloseTo(5 / 4);
-    expect(hasMark(marks, request)).toBe(false);
-    expect(readAnswer(marks, 'train-new-node')).toBe('Too little memory, disk (fail)');
-    expect(findHatch(marks, 'cpu-node-c1')).toBeDefined();
-  });
-
-  test('neither an exact fit nor a harmless refusal is red', async () => {
-    const { marks } = await play('8', '8Gi', '50Gi');
-    expect(readAnswer(marks, 'cache-new-node')).toBe('Too little memory (muted)');
-    expect(findHatch(marks, 'cpu-node-c1')).toBeUndefined();
+    const train = setup.find(({ target }) => target?.entity === 'pod/default/train');
+    expect(readText(setup, train.key)).toBe('train 5 CPU 5Gi memory, 30Gi disk');
+    expect(readText(setup, 'ephemeral-storage/new-node')).toBe('20Gi disk free');
+    expect(readVerdict(marks, 'new-node-train')).toMatch(/^train: .*memory, disk \(fail\)$/);
+    const gauges = ['memory/new-node', 'ephemeral-storage/new-node', 'ephemeral-storage/node-c1'];
+    expect(gauges.map((key) => readTone(marks, key))).toEqual(['fail', 'fail', 'muted']);
   });
 });
 
@@ -175,77 +164,56 @@ test('a soft taint makes the pod that stayed red, and not the pod that got in', 
   expect(readTone(marks, 'taint-gpu-node-check-0')).toBe('muted');
 });
 
-test('selectors tell a wrong value, a missing key and a full node apart', async () => {
+test('selectors tell an erased label, a missing one and a full node apart', async () => {
   const play = createPlayer('node-selector');
   const replaced = await play('ssd', 'node-1', 'ssd');
-  expect(readText(replaced.setup, 'needs-cache')).toBe('3 CPU, selects disk: nvme');
-  expect(readAnswer(replaced.marks, 'cache-node-1')).toBe('nvme erased (fail)');
-  expect(readAnswer(replaced.marks, 'cache-node-3')).toBe('disk is ssd (fail)');
+  const cache = replaced.marks.find(({ target }) => target?.entity === 'pod/default/cache');
+  expect(readText(replaced.marks, cache.key)).toMatch(/Pending disk: nvme/);
+  expect(readVerdict(replaced.marks, 'node-1-cache')).toBe('cache: no label (fail)');
   expect(readTone(replaced.marks, 'node/node-1 disk: nvme')).toBe('fail');
   expect(getMark(replaced.marks, 'node/node-1 disk: nvme').parts).toHaveLength(1);
   expect(
     [1, 3].map((n) => getMark(replaced.marks, `node/node-${n} disk: ssd`).body.stroke),
   ).toEqual(['ink', undefined]);
-  expect(hasMark(replaced.setup, 'pending-cache')).toBe(false);
-  expect(['cache', 'db'].filter((name) => hasMark(replaced.marks, `pending-${name}`))).toEqual([
-    'cache',
-  ]);
   const { marks } = await play('fast', 'both', 'both');
-  expect([1, 2, 3].map((n) => readAnswer(marks, `db-node-${n}`))).toEqual([
-    'disk is nvme (fail)',
-    'No disk label (fail)',
-    'No room (fail)',
+  expect([1, 2, 3].map((n) => readVerdict(marks, `node-${n}-db`))).toEqual([
+    'db: no label (fail)',
+    'db: no label (fail)',
+    expect.stringMatching(/^db: (full|no CPU free)/),
   ]);
 });
 
-describe('score bars', () => {
-  // In this edition, the student sets the strategy and the weight.
-  const { scenario: weightedScore } = parseScenarioOnce(
-    readFileSync('public/archive/editions/score.a048d1aa.yaml', 'utf8'),
-  );
+describe('scores', () => {
   const listOutlined = (marks: readonly Mark[]) =>
     marks.filter(({ body }) => body?.stroke === 'fail' && body.strokeWidth === 3);
-  const readBars = (marks: readonly Mark[]) =>
+  const readPoints = (marks: readonly Mark[], node: string) =>
     marks
-      .filter(({ layer, key }) => layer === 'terms' && !/^(?:row|bar)-/.test(key))
-      .flatMap(({ texts = [] }) => texts.map(({ text }) => text))
-      .join(' ');
+      .filter(({ key }) => key.startsWith(`points/${node}/`))
+      .map(({ key }) => readText(marks, key))
+      .join('|');
 
   test.each([
-    ['least', 66, '2/3 free = 66%', 'fail'],
-    ['most', 33, '1/3 full = 33%', 'muted'],
-  ])(
-    'with %s allocated, they fill only in the run, from one baseline',
-    async (strategy, score, share, tone) => {
-      const { setup, marks } = await createPlayer('score', weightedScore)('5', strategy);
-      const [room, image, track] = ['bar-room', 'bar-image', 'track'].map((part) =>
-        getMark(marks, `${part}-model-node-2`),
-      );
-      const rival = getMark(marks, 'bar-room-model-node-1');
-      expect(room.width / image.width).toBeCloseTo((5 * score) / 100);
-      expect(image.x).toBeCloseTo(room.x + room.width);
-      expect(rival.x).toBe(room.x);
-      expect(Math.max(rival.width, room.width + image.width)).toBeCloseTo(track.width);
-      expect(readText(marks, room.key)).toBe(`${5 * score} points`);
-      expect(setup.filter(({ key }) => key.startsWith('bar-'))).toEqual([]);
-      expect(readBars(setup)).toContain('?×5 + 100 = ? Node size: 3 CPU');
-      expect(readBars(marks)).toContain(`= ${5 * score + 100} With the pod, ${share}`);
-      expect(readTone(marks, 'total-model-node-2')).toBe(tone);
-      expect(listOutlined(setup)).toEqual([]);
-    },
-  );
+    ['least', 'Resources 66 × 5 = 330|Image locality 100|430 + 400 for all', 1],
+    ['most', 'Resources 33 × 5 = 165|Image locality 100|265 + 400 for all', 0],
+  ])('with %s allocated, resources count only in the run', async (strategy, points, outlined) => {
+    // This edition's experiment sets the strategy and its weight.
+    const { setup, marks } = await createPlayer('score', readButtonLesson('score'))('5', strategy);
+    expect(readPoints(setup, 'node-2')).not.toMatch(/Resources \d|for all/);
+    expect(readPoints(marks, 'node-2')).toBe(points);
+    expect([listOutlined(setup).length, listOutlined(marks).length]).toEqual([0, outlined]);
+  });
 
   const players = { affinity: createPlayer('affinity'), zones: createPlayer('zone-spread') };
   test.each([
-    ['affinity', 'none and', /search-2.* Full 50 \+ 0 = 50 37 \+ 0 \(no ssd\)/, 1],
-    ['affinity', 'or none', /search-1: Resources 0 Lacks ssd, gpu 37$/, 1],
-    ['affinity', 'and none', /search-2: Full Lacks ssd, gpu Lacks ssd$/, 0],
-    ['affinity', 'or and', /search-1.* 0 \+ 100×2 = 200 Lacks/, 0],
-    ['zones', '1 ScheduleAnyway', /^When b-large got its top pod: .*Spread 237 225$/, 1],
-    ['zones', '2 DoNotSchedule', /^$/, 0],
-  ])('of %s with %s show the deciding pod', async (id, choices, words, outlined) => {
+    ['affinity', 'none and', 'node-3', /^Resources 37\|Node affinity 0\|37 \+/, 1],
+    ['affinity', 'or none', 'node-3', /^Resources 37\|37 \+/, 1],
+    ['affinity', 'and none', 'node-3', /^$/, 0],
+    ['affinity', 'or and', 'node-1', /^Resources 0\|.*ffinity .*200\|200 \+/, 0],
+    ['zones', '1 ScheduleAnyway', 'c-small', /^Resources 25\|Spread 200$/, 1],
+    ['zones', '2 DoNotSchedule', 'c-small', /^$/, 0],
+  ])('of %s with %s are those of the deciding pod', async (id, choices, node, points, outlined) => {
     const { marks } = await players[id](...choices.split(' '));
-    expect(readBars(marks)).toMatch(words);
+    expect(readPoints(marks, node)).toMatch(points);
     expect(listOutlined(marks)).toHaveLength(outlined);
   });
 

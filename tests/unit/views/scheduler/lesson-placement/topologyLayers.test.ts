@@ -39,6 +39,7 @@ function draw(
     id: `pod/default/${name}`,
     requests: { cpu: 1_000 },
     countdown: null,
+    events: [],
     pod: {
       metadata: {
         name,
@@ -146,7 +147,7 @@ test.each([
   const spec = { topologySpreadConstraints: [{ ...rule, labelSelector: WEB }] };
   const operands = [{ domain: 'rack=a', count: 3, least: 1, maxSkew: 1 }];
   const results = [
-    { name: 'n0', refusals: [{ plugin: 'PodTopologySpread', reasons: [], operands }] },
+    { name: 'n0', labels: {}, refusals: [{ plugin: 'PodTopologySpread', reasons: [], operands }] },
   ];
   const marks = draw('spread counts verdicts', { spec, counts, results });
   expect(marks.some(({ layer }) => layer === 'verdicts')).toBe(isDrawn);
@@ -226,5 +227,7 @@ test.each(['packer', 'paker'])('a pod that names %s waits in that box', (schedul
   const view = { kind: 'scheduler', strategies: { packer: 'MostAllocated' } };
   const marks = draw('schedulers', { spec: { schedulerName }, view });
   expect(containsArea(getMark(marks, `desk-${schedulerName}`), getMark(marks, 'web'))).toBe(true);
-  expect(hasMark(marks, 'idle-packer')).toBe(schedulerName !== 'packer');
+  expect(readText(marks, `desk-${schedulerName}`).includes('Does not exist')).toBe(
+    schedulerName !== 'packer',
+  );
 });
