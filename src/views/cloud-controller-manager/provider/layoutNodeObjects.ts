@@ -98,7 +98,11 @@ export function layoutNodeObjects(input: SheetInput, bounds: Area): PartialLayou
       ...layoutIds(ctx, column),
     ]),
     ...columns.flatMap((column) => layoutPod(ctx, column, columns)),
-    ...layoutExistenceCheck(ctx, band, columns),
+    ...(input.show.has('call') ? columns : []).flatMap((column) =>
+      findNode(ctx, column)?.isReady
+        ? layoutSkippedCheck(ctx, column)
+        : layoutMachineCheck(ctx, band, column),
+    ),
   ];
   const omissions = {
     nodes: band.pairs.slice(MAX_COLUMNS).map(([{ name }]) => name),
@@ -268,6 +272,13 @@ function layoutKubelet(ctx: Context, column: Column): Mark[] {
     return [createBoxMark({ ...item, ...FAULT, text }, box)];
   }
   if (state === 'stopped') return [createBoxMark({ ...item, ...BLANK, text: texts.stopped }, box)];
+  if (state === 'cutOff')
+    return [
+      createBoxMark(
+        { ...item, ...MISSING, text: texts.cutOff, label: texts.cutOffExplanation },
+        box,
+      ),
+    ];
   return [createBoxMark({ ...item, text: 'kubelet', variant: 'plain', tone: 'ink' }, box)];
 }
 
@@ -348,7 +359,9 @@ function createTaintField(ctx: Context, column: Column, label: string): Mark {
 }
 
 function describeOtherTaint(ctx: Context, column: Column, box: Area) {
-  const key = findNode(ctx, column)?.taints?.[0]?.replaceAll(/.*\/|:.*/g, '');
+  const keys = findNode(ctx, column)?.taints?.map((taint) => taint.replaceAll(/.*\/|:.*/g, ''));
+  // The manager's own taint comes after those of the node lifecycle controller.
+  const key = keys?.includes('shutdown') ? 'shutdown' : keys?.[0];
   const texts = nodeObjectTexts[ctx.lang];
   if (key !== undefined) return { ...TAINT, text: chooseFitting(texts.taint(key), box.width - 12) };
   return { ...BLANK, text: hasProviderId(ctx, column) ? texts.initialized : texts.noTaint };
@@ -409,27 +422,49 @@ function layoutPod(ctx: Context, column: Column, columns: readonly Column[]): Ma
   return [pod, createLabelMark(need, at)];
 }
 
-/** Draws the `InstanceExists` request from the manager to the machine, and then the response. */
-function layoutExistenceCheck(
+/** Says why the manager does not ask about a machine whose kubelet has gone silent. */
+function layoutSkippedCheck(ctx: Context, { machine, machineBox }: Column): Mark[] {
+  const state = ctx.view.registrations[machine.name]?.kubelet;
+  if (state !== 'stopped' && state !== 'cutOff') return [];
+  const text = nodeObjectTexts[ctx.lang].notAsked;
+  const label = cloudTexts[ctx.lang].calls.InstanceExists;
+  const top = machineBox.y + machineBox.height;
+  const box = {
+    ...machineBox,
+    y: (top + ctx.managerBox.y - HEIGHTS.field) / 2,
+    height: HEIGHTS.field,
+  };
+  return [
+    createBoxMark(
+      { id: `no check of ${machine.name}`, text, label, variant: 'plain', tone: TONE },
+      box,
+    ),
+  ];
+}
+
+/** Draws the manager's latest question about a machine, and then the provider's response. */
+function layoutMachineCheck(
   ctx: Context,
   band: ResourceBand,
-  columns: readonly Column[],
+  { machine, machineBox: box }: Column,
 ): Mark[] {
   const { instant, lang, managerBox } = ctx;
   const labels = cloudTexts[lang];
   const inFlightMessages = [...instant.objects.values()].filter((item) => item.kind === 'flight');
   const state = findCall({ ...ctx, at: instant.at, inFlightMessages, labels }, band);
-  const box = columns.find(({ machine }) => machine.name === state?.subject)?.machineBox;
-  if (!ctx.show.has('call') || state?.call !== 'InstanceExists' || !box) return [];
-  const { call, result, requestProgress, responseProgress } = state;
+  if (state?.subject !== machine.name || state.call === 'InstanceMetadata') return [];
+  const { call, result, isFailure, requestProgress, responseProgress } = state;
+  const texts = nodeObjectTexts[lang];
+  const question = call === 'InstanceExists' ? texts.exists : texts.isOff;
+  const isMissing = call === 'InstanceExists' && result === 'false';
   const isAnswer = responseProgress > 0;
   const answer = labels.resultDescriptions[`${call} ${result}`] ?? result;
   const message = {
     id: 'existence check',
     label: `${call}: ${labels.calls[call]}`,
-    text: isAnswer ? truncateText(answer, 12, managerBox.width / 2) : nodeObjectTexts[lang].exists,
+    text: isAnswer ? truncateText(answer, 12, managerBox.width / 2) : question,
     kind: isAnswer ? 'response' : 'request',
-    tone: isAnswer && result !== 'true' ? 'fail' : TONE,
+    tone: isAnswer && (isFailure || isMissing) ? 'fail' : TONE,
   } as const;
   const { width, height } = measureMessage(message);
   const [top, bottom] = [box.y + box.height + height / 2, managerBox.y - height];

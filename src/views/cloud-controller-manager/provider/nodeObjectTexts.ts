@@ -12,6 +12,8 @@ const en = {
   noId: 'no ID',
   idExplanation: 'spec.providerID says which of the provider’s machines a Node stands for.',
   stopped: 'stopped',
+  cutOff: 'cut off',
+  cutOffExplanation: 'The machine and its kubelet run, but reach no API server.',
   reusedNode: 'kubelet: kept old Node',
   notRestarted: ['kubelet: creates a Node only at startup', 'kubelet: not restarted'],
   kubeletExplanation: 'When it starts, the kubelet creates its Node if there is none.',
@@ -31,6 +33,8 @@ const en = {
   needs: (zone: string) => `needs zone ${zone}`,
   needsExplanation: (zone: string) => `Its nodeSelector asks for a Node with the zone ${zone}.`,
   exists: 'Does it exist?',
+  isOff: 'Is it off?',
+  notAsked: 'still Ready: no check',
 };
 
 const ko: typeof en = {
@@ -45,6 +49,8 @@ const ko: typeof en = {
   noId: 'ID 없음',
   idExplanation: '이 노드가 공급자의 어느 머신인지 알려 주는 spec.providerID 값이에요.',
   stopped: '멈춤',
+  cutOff: '연결 끊김',
+  cutOffExplanation: '머신과 kubelet은 실행 중이지만 API 서버에 연결하지 못해요.',
   reusedNode: 'kubelet: 기존 노드 사용',
   notRestarted: ['kubelet: 시작할 때만 노드를 만듦', 'kubelet: 재시작 안 함'],
   kubeletExplanation: 'kubelet은 시작할 때 자기 노드가 없으면 새로 만들어요.',
@@ -64,6 +70,8 @@ const ko: typeof en = {
   needs: (zone) => `영역 ${zone} 필요`,
   needsExplanation: (zone) => `nodeSelector가 영역이 ${zone}인 노드를 요구해요.`,
   exists: '머신이 있나요?',
+  isOff: '꺼져 있나요?',
+  notAsked: '아직 Ready: 묻지 않음',
 };
 
 export const nodeObjectTexts = { en, ko };
