@@ -196,7 +196,7 @@ describe('access', () => {
   testLosses(ID, [
     [
       'pass',
-      ['token bob-5m3 get secrets db-password', 'Authentication No such token', '“hunter2”'],
+      ['get secrets db-password token bob-5m3', 'Authentication No such token', '“hunter2”'],
       'no user',
     ],
     ['forbidden', ['wrong error', '403'], 'no user'],
@@ -204,32 +204,35 @@ describe('access', () => {
     ['unauthorized forbidden forbidden', ['Authorization bob may', 'wrongly stopped'], 'who may'],
     [
       `${SECRETS} pass admit`,
-      ['Admission It is banned', 'debug', 'can seize a node'],
+      ['Validating admission It is banned', 'debug', 'can seize a node'],
       'PodSecurity',
     ],
     [
       `${SECRETS} pass deny pass deny`,
-      ['Admission It is allowed', 'wrongly stopped'],
+      ['Validating admission It is allowed', 'wrongly stopped'],
       'No admission',
     ],
   ]);
 
   test.each([
-    ['unauthorized', 'request/1', 'gate/0', [false, false, true]],
-    ['unauthorized forbidden', 'request/2', 'gate/1', [true, false, true]],
-    [`${SECRETS} pass`, 'request/4', 'gate/2', [true, true, false]],
-  ])(
-    'after %s, %s stands at %s, with the barriers lifted as in %j',
-    async (moves, request, gate, lifted) => {
-      const { last } = await show(await openLevel(ID), moves);
-      const getMiddle = (key: string) => getMark(last, key).x + getMark(last, key).width / 2;
-      expect(getMiddle(request)).toBeCloseTo(getMiddle(gate));
-      const barriers = last.filter(({ key }) => key.startsWith('barrier/'));
-      expect(barriers.map(({ y, height }) => y + height < getMark(last, request).y)).toEqual(
-        lifted,
-      );
-    },
-  );
+    ['unauthorized', 'request/1', 'authentication', 'raaaa'],
+    ['unauthorized forbidden', 'request/2', 'authorization', 'oraaa'],
+    [`${SECRETS} pass`, 'request/4', 'admission', 'ooooa'],
+  ])('after %s, %s stands before %s, and the gates are %s', async (moves, key, gate, states) => {
+    const { last } = await show(await openLevel(ID), moves);
+    const request = getMark(last, key);
+    expect(getMark(last, `bar ${gate}`).x - request.x - request.width).toBeCloseTo(3.5);
+    const bars = last.filter((mark) => mark.key.startsWith('bar '));
+    expect(bars.map(({ state }) => state?.[0]).join('')).toBe(states);
+  });
+
+  test('a board has the rules, but not whose the token is or what a gate would find', async () => {
+    const { board } = await show(await openLevel(ID), 'unauthorized');
+    expect(readAll(board)).toEqual(
+      expect.arrayContaining(['Visitor 2', 'Authentication Who are you?', 'ann-7k2 ann, in dev']),
+    );
+    expect(getMark(board, 'zone/authorization').target?.entity).toBe('move:forbidden');
+  });
 });
 
 describe('conflicts', () => {
