@@ -272,7 +272,7 @@ test('the licenses of everything bundled are reachable from home and from help',
   page,
 }) => {
   await open(page, '#/?lang=en');
-  await page.locator('.home-bar summary').click();
+  await page.locator('.header summary').click();
   await page.getByRole('button', { name: 'Licenses' }).click();
   const dialog = page.locator('dialog.licenses');
   await expect(dialog).toContainText('github.com/kieler/elkjs');
