@@ -171,7 +171,7 @@ export function showMainPanel(store: Store, name: PanelName, showsPicture = fals
   store.setState((state) => {
     const { place } = state;
     if (place.page !== 'stage') return state;
-    const view = { ...state.view, followed: '', tab: '' };
+    const view = { ...state.view, tab: '' };
     // The home page's own address cannot name a panel.
     const { isHome: _, ...page } = place;
     return { place: { ...page, panels: [name], showsPicture }, view };
