@@ -269,7 +269,10 @@ lesson:
           guess: { en: node-c1, ko: node-c1 }
         - if:
             all:
-              - { path: &event events.reasons.FailedScheduling.message, contains: Insufficient memory }
+              - {
+                  path: &event events.reasons.FailedScheduling.message,
+                  contains: Insufficient memory,
+                }
               - { path: objects.nodes.node-c1.status.allocatable.cpu, atLeast: 8 }
           text:
             en: "Now `node-c1` has the CPUs, but `cache` has requested most of its memory. Only what is left counts."

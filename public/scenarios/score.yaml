@@ -208,7 +208,11 @@ lesson:
                 path: scores.default/model.node-1.leads.*
                 equals: NodeResourcesFit
                 at: scored
-              - &no-image { path: &image scores.default/model.node-2.ImageLocality, equals: 0, at: scored }
+              - &no-image {
+                  path: &image scores.default/model.node-2.ImageLocality,
+                  equals: 0,
+                  at: scored,
+                }
           text:
             en: "No node has this image, so resources decide. The pod would almost fill `node-2`, so `node-1` wins, {one} to {two}."
             ko: "이 이미지를 가진 노드가 없어서 리소스 점수로 정해져요. `node-2`는 거의 꽉 차게 되니 `node-1`이 {one}점 대 {two}점으로 이겨요."
@@ -244,7 +248,11 @@ lesson:
             en: "`node-2` leads in both scores: it has the image, and a larger share of it stays free."
             ko: "`node-2`가 두 점수 모두 앞서요. 이미지도 갖고 있고, 파드를 넣고 남는 비율도 더 커요."
           short: { en: lost on both, ko: 둘 다 짐 }
-        - if: { all: [*no-image, { path: scores.default/model.node-1.deciding, equals: 0, at: scored }] }
+        - if:
+            {
+              all:
+                [*no-image, { path: scores.default/model.node-1.deciding, equals: 0, at: scored }],
+            }
           text:
             en: The totals are equal, so the scheduler picks a node at random.
             ko: 합계가 같아서 스케줄러가 무작위로 골라요.
