@@ -16,7 +16,7 @@ export interface TrackPlaces {
   readonly stops: readonly Point[];
 }
 
-export interface GatePlaces {
+interface GatePlaces {
   /** The room for the gate's name. */
   readonly heading: Area;
   /** The room for its rule, or for what it has found. */

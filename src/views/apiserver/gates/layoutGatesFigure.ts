@@ -223,8 +223,10 @@ function layoutBelow(
     position === undefined
       ? chooseStage(trace, steps, selection, show)
       : steps.findLast(({ outcome }) => outcome !== 'ahead');
-  const box = area(x, y, bounds.width - x, canGrow ? Number.POSITIVE_INFINITY : space);
-  const evidence = describeEvidence(trace, chosen, { ...input, isFlat: !canGrow });
+  // Even a picture that can scroll shortens its evidence to fit, until the viewer asks for all of it.
+  const isWhole = canGrow && (isNarrow || input.showsAllFields || space < MIN_EVIDENCE_HEIGHT);
+  const box = area(x, y, bounds.width - x, isWhole ? Number.POSITIVE_INFINITY : space);
+  const evidence = describeEvidence(trace, chosen, { ...input, isFlat: !isWhole });
   const listing = createListingMarks(evidence, box, requestDetailsTexts[lang].moreLines);
   const { text: main, style } = chooseMainDetail(trace, chosen, evidence);
   if (!canGrow && (space < minHeight || (main !== '' && isTooShort(listing, chosen)))) {

@@ -13,7 +13,7 @@ import { measureText } from '../../../viz/text';
 import { getWireRoute, type StoreGeometry } from './storeGeometry';
 
 /** What the shapes need to know of their store's picture. */
-export interface ReplicaScale {
+interface ReplicaScale {
   readonly geometry: StoreGeometry<Point>;
   readonly fontSize: number;
 }

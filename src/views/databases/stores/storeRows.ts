@@ -19,7 +19,7 @@ const MAX_SIZE = { width: 72, height: 17 };
 const HEIGHTS = { title: 1.9, heading: 1.85, labels: 2.75, foot: 3.9 };
 const PLATE_GAP = 1.4;
 /** From a row's end to the center of its outer node. */
-export const ROW_MARGINS = { wide: 12.4, narrow: 3.3, aboard: 7.4 };
+const ROW_MARGINS = { wide: 12.4, narrow: 3.3, aboard: 7.4 };
 
 /** Returns null if the stores or their nodes are too many for rows. */
 export function fitRows(

@@ -40,7 +40,7 @@ interface RunInput extends ShownRun {
   readonly awaited: readonly string[];
 }
 
-export type PlacedReplica = Point & { readonly name: string; readonly outward: number };
+type PlacedReplica = Point & { readonly name: string; readonly outward: number };
 
 export interface RunStage extends RunInput {
   readonly fontSize: number;

@@ -192,6 +192,15 @@ describe('the stages', () => {
     expect(marked.map(({ key }) => key)).toEqual(chosen);
   });
 
+  test('fit the details with shortened evidence, until all fields are asked for', () => {
+    const getBottom = (showsAllFields: boolean) => {
+      const marks = layoutDetails(16.5, { height: 326, showsAllFields });
+      return Math.max(...marks.map(({ y, height }) => y + height));
+    };
+    expect(getBottom(false)).toBeLessThanOrEqual(326);
+    expect(getBottom(true)).toBeGreaterThan(326);
+  });
+
   test('that have no gate are listed on request, and a row selects its evidence', () => {
     const marks = layoutDetails(13.5, { showsAllStages: true, selection: 'station-fairness' });
     const find = (entity: string) => marks.find(({ target }) => target?.entity === entity);
