@@ -137,7 +137,7 @@ lesson:
       ko: 학생들이 막히면 이렇게 물어보세요. 이미지와 요청량은 각각 어느 플러그인이 볼까요? CPU 1개가 더 큰 비율을 차지하는 노드는 어디일까요?
     experiment:
       question:
-        en: "You write the next `model` pod. Choose its request and its image, and watch which points move. Can you send it to `node-1`?"
+        en: "You write the next `model` pod. Choose its request and its image, and see which points move. Can you send it to `node-1`?"
         ko: "다음 `model` 파드는 직접 작성해요. 요청량과 이미지를 바꾸면 어느 점수가 움직이는지 보면서 `node-1`로 보내 보세요."
       goals:
         - text: { en: "`model` on `node-1`", ko: "`model` 파드를 `node-1`에 배치" }
