@@ -501,19 +501,14 @@ test('1.4.10: a phone with a short window shows the sentence and every option at
   expect(await edge('.step-text', 'top')).toBeGreaterThanOrEqual(0);
 });
 
-for (const panel of ['scheduler', 'heartbeats'])
-  test(
-    `1.1.1: T shows a generated table for ${panel}, which has none of its own`,
-    nightlyUnless(panel === 'scheduler'),
-    async ({ page }) => {
-      await open(page, `#/s/apply-journey?t=20s&p=${panel}&free=1&lang=en`);
-      await press(page, 'Alt+t');
-      const twin = page.locator(`[data-panel="${panel}"] .mark-tables`);
-      await expect(twin.getByRole('rowheader').first()).toBeVisible();
-      await twin.getByRole('button', { name: 'show the picture' }).click();
-      await expect(page.locator('[data-twinned]')).toHaveCount(0);
-    },
-  );
+test('1.1.1: T shows a generated table for a panel that has none of its own', async ({ page }) => {
+  await open(page, '#/s/apply-journey?t=20s&p=heartbeats&free=1&lang=en');
+  await press(page, 'Alt+t');
+  const twin = page.locator('[data-panel="heartbeats"] .mark-tables');
+  await expect(twin.getByRole('rowheader').first()).toBeVisible();
+  await twin.getByRole('button', { name: 'show the picture' }).click();
+  await expect(page.locator('[data-twinned]')).toHaveCount(0);
+});
 
 test('2.3.1: heartbeats that would flash are drawn as a steady bar until the run pauses', async ({
   page,

@@ -29,7 +29,7 @@ test('a history can be saved as a file, and the page and the CLI give it the sam
   page,
 }) => {
   await open(page, `#/s/${SCENARIO_ELSE}?ed=8d725c2a&t=8s&free=1`);
-  const download = await downloadFromShare(page, /^Client history: etcd, serializable reads/);
+  const download = await downloadFromShare(page, /^Client history: Serializable reads/);
   expect(download.suggestedFilename()).toBe(`${SCENARIO_ELSE}-history-local-8s.json`);
   const file = await download.path();
   const text = readFileSync(file, 'utf8');
