@@ -66,7 +66,8 @@ function Chart({ size }: { readonly size: Size }): ReactElement | null {
   }
 
   if (frame === null || view?.kind !== 'foldedChart') return null;
-  const shown = { ...view, path: cutPath(view.path, getLastShownState(lesson[step], frame)) };
+  const lastState = getLastShownState(lesson[step], frame, view.path[0]?.subject);
+  const shown = { ...view, path: cutPath(view.path, lastState) };
   if (size.height < MIN_CHART_HEIGHT) return <StateRow view={shown} objects={frame.objects} />;
   return (
     <FoldedChart
@@ -89,10 +90,15 @@ function Chart({ size }: { readonly size: Size }): ReactElement | null {
  * A lesson spreads one scheduling attempt over several steps. Until a step shows the result or the bound pod, the
  * chart stops at the scheduler's `filter` state. Undefined sets no limit.
  */
-function getLastShownState(step: LessonStep | undefined, frame: SceneFrame): string | undefined {
+function getLastShownState(
+  step: LessonStep | undefined,
+  frame: SceneFrame,
+  podKey: string | undefined,
+): string | undefined {
   const placement = frame.objects.get('placement');
   const isWaiting =
-    placement?.kind === 'placement' && placement.pods.some(({ pod }) => !pod.spec.nodeName);
+    placement?.kind === 'placement' &&
+    placement.pods.some(({ id, pod }) => id === `pod/${podKey}` && !pod.spec.nodeName);
   const showsResult = step?.scene?.show.some((layer) => layer === 'totals' || layer === 'message');
   return showsResult || !isWaiting ? undefined : 'filter';
 }
