@@ -94,6 +94,7 @@ test('a returning student has Continue and Review on a phone’s first screen', 
     await expect(link(name)).toBeInViewport({ ratio: 1 });
   await link('Continue').click();
   await expect(page).toHaveURL(/#\/s\/try-placement/);
-  await link('Continue the course').click();
+  await expect(link('Continue')).toHaveAttribute('href', '#/s/feasible');
+  await link('Continue').click();
   await expect(page).toHaveURL(/#\/s\/feasible/);
 });

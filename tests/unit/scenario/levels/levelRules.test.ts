@@ -156,7 +156,7 @@ describe('a controller', () => {
       status: { availableReplicas: 2 },
     });
     const known = {
-      deployment: { spec: { replicas: 4 } },
+      deployment: { metadata: { name: 'web' }, spec: { replicas: 4 } },
       old: [createSet('later', 3, 3), createSet('empty', 2, 0), createSet('earlier', 1, 1)],
       newest: createSet('new', 4, 0),
     };
