@@ -293,7 +293,7 @@ lesson:
           text:
             en: "`node-c1` already had enough disk. CPU and memory still rule it out."
             ko: "`node-c1`의 디스크는 원래 충분했어요. 여전히 CPU와 메모리가 모자라서 탈락해요."
-          short: { en: two short, ko: 2가지 부족 }
+          short: { en: "lacks CPU, memory", ko: "CPU, 메모리 부족" }
         - if: { path: *event, contains: Insufficient ephemeral-storage }
           text:
             en: "`new-node` already had enough CPU and memory. More of them does not make up for too little disk."

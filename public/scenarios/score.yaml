@@ -259,7 +259,7 @@ lesson:
           short: { en: a tie, ko: 동점 }
           guess: { en: "Either: it is a tie", ko: 동점이라 무작위 }
       rule:
-        en: "The image moves `ImageLocality`. The request moves `NodeResourcesFit`, which scores the share left free (`LeastAllocated`), not the number of CPUs."
+        en: "`ImageLocality` scores the image. `NodeResourcesFit` scores the share that the request leaves free (`LeastAllocated`), not the number of CPUs."
         ko: "이미지는 `ImageLocality` 점수를 움직여요. 요청량은 `NodeResourcesFit` 점수를 움직이는데, 남는 CPU의 개수가 아니라 비율을 봐요(`LeastAllocated`)."
   - id: scored-once
     gesture:

@@ -94,8 +94,8 @@ lesson:
       - { object: node/node-1, fields: [spec.providerID, status.addresses], mark: [providerID] }
   - id: retire-the-machine
     notes:
-      en: "If students are stuck, ask: the provider sends no notification, so what makes the manager ask? The controller that asks is `cloud-node-lifecycle`. It adds the taint `node.cloudprovider.kubernetes.io/shutdown`, while `unreachable` comes from kube-controller-manager. Some providers report a stopped machine as missing, and its Node is then deleted too."
-      ko: "학생들이 막히면 이렇게 물어보세요. 공급자가 알려 주지 않는데 매니저는 언제 물어볼까요? 묻는 일은 별도의 컨트롤러인 `cloud-node-lifecycle`이 맡아요. 이 컨트롤러는 `node.cloudprovider.kubernetes.io/shutdown` 테인트를 붙이고, `unreachable` 테인트는 kube-controller-manager가 붙여요. 중지된 머신을 없다고 답하는 공급자에서는 그 노드도 삭제돼요."
+      en: "If students are stuck, ask: the provider sends no notification, so what makes the manager ask? The controller that asks is `cloud-node-lifecycle`. It adds the taint `node.cloudprovider.kubernetes.io/shutdown`, while `unreachable` comes from kube-controller-manager. Some providers report a stopped machine as missing, and its Node is then deleted too. Others, such as Google Cloud, report no shutdown, so the Node gets no such taint."
+      ko: "학생들이 막히면 이렇게 물어보세요. 공급자가 알려 주지 않는데 매니저는 언제 물어볼까요? 묻는 일은 별도의 컨트롤러인 `cloud-node-lifecycle`이 맡아요. 이 컨트롤러는 `node.cloudprovider.kubernetes.io/shutdown` 테인트를 붙이고, `unreachable` 테인트는 kube-controller-manager가 붙여요. 중지된 머신을 없다고 답하는 공급자에서는 그 노드도 삭제돼요. Google Cloud처럼 중지를 알리지 않는 공급자에서는 이 테인트가 붙지 않아요."
     experiment:
       question:
         en: "You no longer need `node-1`. Change only its machine, and get the manager to delete the Node."
@@ -112,7 +112,7 @@ lesson:
               label: { en: stopped, ko: 중지 }
               value:
                 action: { at: 12s, name: change, do: machine, target: node-1, to: stop }
-                command: gcloud compute instances stop node-1
+                command: openstack server stop node-1
             - name: unreachable
               label: { en: unreachable, ko: 연결 끊기 }
               value:
@@ -122,7 +122,7 @@ lesson:
               label: { en: deleted, ko: 삭제 }
               value:
                 action: { at: 12s, name: change, do: machine, target: node-1, to: delete }
-                command: gcloud compute instances delete node-1
+                command: openstack server delete node-1
           start: stopped
         - name: wait
           label: { en: Check after, ko: 확인 시점 }
@@ -146,7 +146,7 @@ lesson:
           en: The provider’s API goes down right after the deletion. What becomes of the Node?
           ko: 머신을 삭제한 직후 공급자의 API에 장애가 났어요. 노드 오브젝트는 어떻게 될까요?
       yaml:
-        - title: { en: "The machine, on Google Cloud", ko: 머신 (Google Cloud의 경우) }
+        - title: { en: "The machine, on OpenStack", ko: 머신 (OpenStack의 경우) }
           path: controls.machine.command
         - { title: { en: The Node, ko: 노드 오브젝트 }, path: controls.wait.command }
       timeline:
@@ -174,7 +174,7 @@ lesson:
         - if: { path: *ready, equals: "True" }
           text:
             en: "The heartbeats have stopped, but the Node still says `Ready`. The manager never asks whether a ready Node’s machine exists."
-            ko: "하트비트는 끊겼지만 노드는 아직 `Ready` 상태예요. 매니저는 준비된 노드의 머신이 있는지는 묻지 않아요."
+            ko: "하트비트는 끊겼지만 노드는 아직 `Ready` 상태예요. 매니저는 이런 노드의 머신이 있는지는 묻지 않아요."
           short: { en: still Ready, ko: 아직 Ready }
           guess: { en: It stays Ready, ko: Ready로 남아요 }
         - if:
@@ -189,8 +189,8 @@ lesson:
           guess: { en: It gets the shutdown taint, ko: shutdown 테인트가 붙어요 }
         - if: { all: [*not-ready, { path: cloud.machines.node-1.state, equals: running }] }
           text:
-            en: "The Node is `NotReady`, but the provider says that its machine exists. The manager leaves the Node as it is."
-            ko: "노드는 `NotReady` 상태지만 공급자는 머신이 있다고 답해요. 매니저는 노드를 그대로 둬요."
+            en: "kube-controller-manager has tainted the silent Node. The provider says that its machine exists, so the cloud’s manager keeps it."
+            ko: "테인트는 kube-controller-manager가 붙였어요. 공급자가 머신이 있다고 답하니 클라우드 매니저는 노드를 남겨 둬요."
           short: { en: machine exists, ko: 머신 있음 }
         - if: { all: [*not-ready, { path: cloud.machines.node-1.state, equals: deleted }] }
           text:
@@ -271,3 +271,80 @@ summary:
     correction:
       en: The component is optional. A cluster on your own machines usually runs without it.
       ko: 선택 사항인 컴포넌트예요. 자체 서버에 구축한 클러스터에는 보통 없어요.
+  task:
+    text:
+      en: The new `node-2` has a taint and no provider ID, because a component in `kube-system` hangs. Look at the node, and restart that component.
+      ko: "`kube-system` 네임스페이스의 컴포넌트 하나가 멈춰서, 새 `node-2` 노드에 테인트가 남아 있고 공급자 ID가 없어요. 노드를 살펴보고 그 컴포넌트를 재시작하세요."
+    start: 20s
+    settle: 45s
+    keepUntil: 0s
+    cluster:
+      controlPlane: 1
+      nodes: [{ name: node-1, zone: a }, { name: node-2, zone: b, later: true }]
+      cloud: { flags: { leader-elect: "false" } }
+    timeline:
+      - { at: 8s, do: crash, target: cloud-controller-manager }
+      - { at: 9s, do: machine, target: node-2, to: start }
+    goals:
+      - id: initialized
+        text:
+          en: "`node-2` is linked to its machine."
+          ko: "`node-2` 노드가 머신과 연결됐어요."
+        expect:
+          - { path: objects.nodes.node-2.spec.providerID, exists: true }
+          - path: objects.nodes.node-2.metadata.labels.topology.kubernetes.io/zone
+            exists: true
+          - path: objects.nodes.node-2.spec.taints.*
+            where: [{ path: key, equals: node.cloudprovider.kubernetes.io/uninitialized }]
+            exists: false
+          - { path: cloud.routes.node-2.destinationCIDR, exists: true }
+        notes:
+          - when:
+              - { path: objects.nodes.node-2, exists: true }
+              - path: objects.nodes.node-2.metadata.labels.topology.kubernetes.io/zone
+                exists: false
+              - path: objects.nodes.node-2.spec.taints.*
+                where: [{ path: key, equals: node.cloudprovider.kubernetes.io/uninitialized }]
+                exists: false
+            text:
+              en: Without its taint, the node counts as initialized, so no restart will give it an ID. Undo the removal, or put the taint back.
+              ko: 테인트가 없는 노드는 초기화가 끝난 것으로 보기 때문에, 무엇을 재시작해도 ID를 받지 못해요. 실행을 취소하거나 테인트를 다시 추가하세요.
+          - after: kube-controller-manager|kube-scheduler|kubelet|kube-proxy|providerID
+            text:
+              en: The ID comes from the one component that talks to the provider.
+              ko: ID는 공급자와 통신하는 컴포넌트가 채워요.
+    hints:
+      - text:
+          en: The taint’s key says what the node is waiting for.
+          ko: 테인트의 키를 보면 노드가 무엇을 기다리는지 알 수 있어요.
+        command: kubectl describe node node-2
+    cause:
+      en: cloud-controller-manager looked the machine up, set the ID, the zone and the addresses, and removed the taint. The kubelet had set that taint because `/etc/default/kubelet` gives it `--cloud-provider=external`.
+      ko: cloud-controller-manager가 머신을 조회해 ID, 영역, 주소를 채우고 테인트를 제거했어요. 이 테인트는 `/etc/default/kubelet`에 적힌 `--cloud-provider=external` 플래그 때문에 kubelet이 붙인 것이에요.
+    solution: [kubectl rollout restart daemonset cloud-controller-manager -n kube-system]
+    wrong:
+      - name: removing the taint
+        fails: initialized
+        steps: [kubectl taint node node-2 node.cloudprovider.kubernetes.io/uninitialized-]
+      - name: the other manager
+        fails: initialized
+        steps: [ssh cp-1 'crictl stop $(crictl ps -q --name kube-controller-manager)']
+      - name: a restart after removing the taint
+        fails: initialized
+        steps:
+          - kubectl taint node node-2 node.cloudprovider.kubernetes.io/uninitialized-
+          - kubectl rollout restart daemonset cloud-controller-manager -n kube-system
+      - name: an invented ID
+        fails: initialized
+        steps:
+          - kubectl patch node node-2 -p '{"spec":{"providerID":"made-up"}}'
+    alternatives:
+      - name: deleting its pod
+        steps: [kubectl delete pod -n kube-system -l k8s-app=cloud-controller-manager]
+      - name: stopping its container
+        steps: [ssh cp-1 'crictl stop $(crictl ps -q --name cloud-controller-manager)']
+      - name: putting the taint back
+        steps:
+          - kubectl taint node node-2 node.cloudprovider.kubernetes.io/uninitialized-
+          - kubectl rollout restart daemonset cloud-controller-manager -n kube-system
+          - kubectl taint node node-2 node.cloudprovider.kubernetes.io/uninitialized=true:NoSchedule

@@ -269,7 +269,10 @@ lesson:
           guess: { en: node-c1, ko: node-c1 }
         - if:
             all:
-              - { path: &event events.reasons.FailedScheduling.message, contains: Insufficient memory }
+              - {
+                  path: &event events.reasons.FailedScheduling.message,
+                  contains: Insufficient memory,
+                }
               - { path: objects.nodes.node-c1.status.allocatable.cpu, atLeast: 8 }
           text:
             en: "Now `node-c1` has the CPUs, but `cache` has requested most of its memory. Only what is left counts."
@@ -290,7 +293,7 @@ lesson:
           text:
             en: "`node-c1` already had enough disk. CPU and memory still rule it out."
             ko: "`node-c1`의 디스크는 원래 충분했어요. 여전히 CPU와 메모리가 모자라서 탈락해요."
-          short: { en: two short, ko: 2가지 부족 }
+          short: { en: "lacks CPU, memory", ko: "CPU, 메모리 부족" }
         - if: { path: *event, contains: Insufficient ephemeral-storage }
           text:
             en: "`new-node` already had enough CPU and memory. More of them does not make up for too little disk."
@@ -378,3 +381,89 @@ summary:
     correction:
       en: The scheduler only picks the node. The kubelet on that node starts the containers.
       ko: 스케줄러는 노드를 고르기만 해요. 컨테이너는 그 노드의 kubelet이 실행해요.
+  task:
+    text:
+      en: All three nodes are cordoned, and `train` is Pending. Uncordon only the node that then passes every filter.
+      ko: 노드 3개가 모두 통제(cordon) 상태이고 `train` 파드는 Pending 상태예요. 모든 필터를 통과할 노드 하나만 uncordon하세요.
+    start: 10s
+    settle: 10s
+    keepUntil: 0s
+    cluster:
+      etcd: { members: 1 }
+      nodes:
+        - { name: node-a, cpu: 2 }
+        - { name: node-b, cpu: 8 }
+        - { name: node-c, cpu: 8, taints: [{ key: gpu, effect: NoSchedule }] }
+    timeline:
+      - { at: 5s, do: kubectl, command: kubectl cordon node-a node-b node-c }
+      - at: 7s
+        do: apply
+        objects:
+          - apiVersion: v1
+            kind: Pod
+            metadata: { name: train }
+            spec:
+              containers: [{ name: app, image: "nginx:1.27", resources: { requests: { cpu: 5 } } }]
+    goals:
+      - id: running
+        text:
+          en: "`train` runs on an uncordoned node."
+          ko: "`train` 파드가 통제(cordon)를 푼 노드에서 실행 중이에요."
+        expect:
+          - { path: objects.pods.default/train.status.phase, equals: Running }
+          - { path: objects.pods.default/train, same: true }
+          - { path: objects.pods.default/train.spec.nodeName, equals: node-b }
+          - { path: objects.nodes.node-b.spec.unschedulable, exists: false }
+        notes:
+          - when: [{ path: objects.pods.default/train.spec.nodeName, notEquals: node-b }]
+            text:
+              en: The pod is bound to a node that did not pass the filters at first, and a bound pod never moves.
+              ko: 처음에는 필터를 통과하지 못하던 노드에 파드가 바인딩됐어요. 바인딩된 파드는 옮길 수 없어요.
+            deadEnd: true
+          - after: uncordon node-a|node-c
+            text:
+              en: A feasible node needs five unrequested CPUs and no taint that the pod does not tolerate.
+              ko: 실행 가능한 노드에는 요청되지 않은 CPU가 5개 있어야 하고, 파드가 허용하지 않는 테인트가 없어야 해요.
+      - id: others
+        text:
+          en: The nodes that cannot help stay cordoned.
+          ko: 도움이 안 되는 노드는 통제(cordon) 상태 그대로예요.
+        expect:
+          - { path: objects.nodes.node-a.spec.unschedulable, equals: true }
+          - { path: objects.nodes.node-c.spec.unschedulable, equals: true }
+        notes:
+          - after: uncordon node-a|node-c
+            text:
+              en: The event names only the first filter that rejects a node. Another can fail after it.
+              ko: 이벤트에는 노드를 처음 탈락시킨 필터만 나와요. 그다음 필터에서도 탈락할 수 있어요.
+    hints:
+      - text:
+          en: Compare each node’s CPU and taints with the pod.
+          ko: 각 노드의 CPU와 테인트를 파드와 비교하세요.
+        command: kubectl describe nodes
+    cause:
+      en: "`node-a` is too small and `node-c` is tainted. One failed filter is enough to reject a node."
+      ko: "`node-a` 노드는 너무 작고 `node-c` 노드에는 테인트가 있어요. 필터 하나만 통과하지 못해도 탈락해요."
+    solution: [kubectl describe nodes, kubectl uncordon node-b]
+    wrong:
+      - name: the small node
+        fails: running
+        steps: [kubectl uncordon node-a]
+      - name: the tainted node
+        fails: running
+        steps: [kubectl uncordon node-c]
+      - name: a smaller pod
+        fails: running
+        steps:
+          - kubectl delete pod train
+          - kubectl run train --image=nginx:1.27
+          - kubectl uncordon node-b
+      - name: removing the taint
+        fails: running
+        steps: [kubectl taint node node-c gpu-, kubectl uncordon node-c, kubectl cordon node-c]
+      - name: cordoning it again
+        fails: running
+        steps: [kubectl uncordon node-b, kubectl cordon node-b]
+    alternatives:
+      - name: correcting a wrong guess
+        steps: [kubectl uncordon node-a, kubectl cordon node-a, kubectl uncordon node-b]

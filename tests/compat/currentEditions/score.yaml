@@ -208,7 +208,11 @@ lesson:
                 path: scores.default/model.node-1.leads.*
                 equals: NodeResourcesFit
                 at: scored
-              - &no-image { path: &image scores.default/model.node-2.ImageLocality, equals: 0, at: scored }
+              - &no-image {
+                  path: &image scores.default/model.node-2.ImageLocality,
+                  equals: 0,
+                  at: scored,
+                }
           text:
             en: "No node has this image, so resources decide. The pod would almost fill `node-2`, so `node-1` wins, {one} to {two}."
             ko: "이 이미지를 가진 노드가 없어서 리소스 점수로 정해져요. `node-2`는 거의 꽉 차게 되니 `node-1`이 {one}점 대 {two}점으로 이겨요."
@@ -244,14 +248,18 @@ lesson:
             en: "`node-2` leads in both scores: it has the image, and a larger share of it stays free."
             ko: "`node-2`가 두 점수 모두 앞서요. 이미지도 갖고 있고, 파드를 넣고 남는 비율도 더 커요."
           short: { en: lost on both, ko: 둘 다 짐 }
-        - if: { all: [*no-image, { path: scores.default/model.node-1.deciding, equals: 0, at: scored }] }
+        - if:
+            {
+              all:
+                [*no-image, { path: scores.default/model.node-1.deciding, equals: 0, at: scored }],
+            }
           text:
             en: The totals are equal, so the scheduler picks a node at random.
             ko: 합계가 같아서 스케줄러가 무작위로 골라요.
           short: { en: a tie, ko: 동점 }
           guess: { en: "Either: it is a tie", ko: 동점이라 무작위 }
       rule:
-        en: "The image moves `ImageLocality`. The request moves `NodeResourcesFit`, which scores the share left free (`LeastAllocated`), not the number of CPUs."
+        en: "`ImageLocality` scores the image. `NodeResourcesFit` scores the share that the request leaves free (`LeastAllocated`), not the number of CPUs."
         ko: "이미지는 `ImageLocality` 점수를 움직여요. 요청량은 `NodeResourcesFit` 점수를 움직이는데, 남는 CPU의 개수가 아니라 비율을 봐요(`LeastAllocated`)."
   - id: scored-once
     gesture:
@@ -334,3 +342,170 @@ summary:
     correction:
       en: Free resources are one score among several. Images, affinity, taints and spreading also count.
       ko: 여유 리소스는 여러 점수 중 하나예요. 이미지, 어피니티, 테인트, 파드 분배도 점수에 반영돼요.
+  task:
+    text:
+      en: "`node-2` is busy, but wins because it already has the image of `model`. Change the scheduler’s weights so that the emptier `node-1` wins. They are in `/etc/kubernetes/scheduler-config.yaml` on `cp-1` (`ssh cp-1`), and the scheduler reads them when it starts."
+      ko: "`node-2` 노드는 붐비지만 `model` 이미지를 이미 갖고 있어서 선택돼요. 더 한가한 `node-1` 노드가 선택되도록 스케줄러의 가중치를 바꾸세요. 가중치는 `cp-1` 노드(`ssh cp-1`)의 `/etc/kubernetes/scheduler-config.yaml` 파일에 있고, 스케줄러는 시작할 때 이 파일을 읽어요."
+    start: 15s
+    settle: 25s
+    keepUntil: 0s
+    cluster:
+      controlPlane: 1
+      nodes: [{ name: node-1 }, { name: node-2, images: ["example.com/model:1"] }]
+      images: { example.com/model: { size: 3Gi } }
+    objects:
+      - apiVersion: v1
+        kind: Pod
+        metadata: { name: web }
+        spec:
+          nodeName: node-1
+          containers:
+            - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1, memory: 2Gi } } }
+      - apiVersion: v1
+        kind: Pod
+        metadata: { name: db, labels: { app: db } }
+        spec:
+          nodeName: node-2
+          containers:
+            - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 3, memory: 6Gi } } }
+    timeline:
+      - at: 5s
+        do: editFile
+        node: cp-1
+        path: /etc/kubernetes/scheduler-config.yaml
+        text: |
+          apiVersion: kubescheduler.config.k8s.io/v1
+          kind: KubeSchedulerConfiguration
+          clientConnection:
+            kubeconfig: /etc/kubernetes/scheduler.conf
+          profiles:
+            - schedulerName: default-scheduler
+              plugins:
+                score:
+                  enabled:
+                    - { name: NodeResourcesFit, weight: 1 }
+                    - { name: ImageLocality, weight: 1 }
+                    - { name: TaintToleration, weight: 3 }
+      - at: 5s
+        do: editFile
+        node: cp-1
+        path: /etc/kubernetes/manifests/kube-scheduler.yaml
+        replace: "volumes:"
+        with: "volumes:\n  - name: config\n    hostPath:\n      path: /etc/kubernetes/scheduler-config.yaml"
+      - at: 5s
+        do: editFile
+        node: cp-1
+        path: /etc/kubernetes/manifests/kube-scheduler.yaml
+        replace: "volumeMounts:"
+        with: "volumeMounts:\n    - name: config\n      mountPath: /etc/kubernetes/scheduler-config.yaml"
+      - at: 5s
+        do: editFile
+        node: cp-1
+        path: /etc/kubernetes/manifests/kube-scheduler.yaml
+        replace: --leader-elect=true
+        with: "--leader-elect=false\n    - --config=/etc/kubernetes/scheduler-config.yaml"
+    goals:
+      - id: placed
+        text:
+          en: With the new weights, a `model` pod goes to `node-1`.
+          ko: 새 가중치로 `model` 파드가 `node-1` 노드에 배치돼요.
+        trial:
+          - kubectl delete pods -A --force --field-selector 'metadata.namespace!=kube-system,metadata.name!=web,metadata.name!=db'
+          - { wait: 1s }
+          - do: apply
+            objects:
+              - apiVersion: v1
+                kind: Pod
+                metadata: { name: model }
+                spec:
+                  containers:
+                    - name: app
+                      image: example.com/model:1
+                      resources: { requests: { cpu: 500m, memory: 1Gi } }
+          - { wait: 3s }
+        expect:
+          - { path: objects.pods.default/model.spec.nodeName, equals: node-1 }
+          - anyOf:
+              - path: machines.cp-1.files./etc/kubernetes/scheduler-config.yaml
+                unchanged: false
+              - { path: machines.cp-1.components.kube-scheduler.command, unchanged: false }
+          - path: objects.pods.kube-system/kube-scheduler-cp-1.status.containerStatuses.0.containerID
+            unchanged: false
+        notes:
+          - when: [{ path: machines.cp-1.components.kube-scheduler.isRunning, equals: false }]
+            text:
+              en: The scheduler is not running. If it rejected the file, its log says why.
+              ko: 스케줄러가 실행 중이 아니에요. 파일을 거부했다면 로그에 이유가 있어요.
+          - when:
+              - path: machines.cp-1.files./etc/kubernetes/scheduler-config.yaml
+                contains: "weight: 0"
+            text:
+              en: The scheduler reads a weight of 0 as 1, so the plugin still counts. Raise the weight of another plugin instead.
+              ko: 스케줄러는 가중치 0을 1로 읽기 때문에 그 플러그인의 점수도 그대로 반영돼요. 대신 다른 플러그인의 가중치를 올려 보세요.
+          - after: delete kube-scheduler
+            text:
+              en: Deleting the mirror pod does not restart the container.
+              ko: 미러 파드를 삭제해도 컨테이너는 재시작되지 않아요.
+          - after: crictl|mv|kill|pkill
+            when:
+              - path: machines.cp-1.files./etc/kubernetes/scheduler-config.yaml
+                unchanged: false
+              - path: objects.pods.kube-system/kube-scheduler-cp-1.status.containerStatuses.0.containerID
+                unchanged: false
+            text:
+              en: A weight helps only if its plugin scores `node-1` higher, and the weighted lead must exceed that of `ImageLocality`.
+              ko: "`node-1` 노드에 더 높은 점수를 주는 플러그인의 가중치만 도움이 돼요. 가중치를 곱한 차이가 `ImageLocality` 플러그인의 차이보다 커야 해요."
+      - id: rest
+        text:
+          en: The nodes and the other pods are unchanged.
+          ko: 노드와 다른 파드는 그대로예요.
+        expect:
+          - { path: select.pods in default.items.*, unchanged: true, except: [metadata] }
+          - { path: objects.nodes.*, unchanged: true }
+    hints:
+      - text:
+          en: After the edit, stop the scheduler’s container. The kubelet starts a new one.
+          ko: 파일을 고친 뒤 스케줄러의 컨테이너를 멈추세요. kubelet이 새로 시작해요.
+        command: ssh cp-1 'crictl stop $(crictl ps -q --name kube-scheduler)'
+    cause:
+      en: "`NodeResourcesFit` favors the emptier node. From weight 3, its lead is larger than that of `ImageLocality`."
+      ko: "`NodeResourcesFit` 플러그인은 더 비어 있는 노드를 선호해요. 가중치가 3 이상이면 그 점수 차가 `ImageLocality` 플러그인의 점수 차보다 커요."
+    solution:
+      - 'ssh cp-1 "sed -i ''/NodeResourcesFit/s/weight: ./weight: 4/'' /etc/kubernetes/scheduler-config.yaml"'
+      - ssh cp-1 'crictl stop $(crictl ps -q --name kube-scheduler)'
+    wrong:
+      - name: the other node's advantage
+        fails: placed
+        steps:
+          - 'ssh cp-1 "sed -i ''/ImageLocality/s/weight: ./weight: 4/'' /etc/kubernetes/scheduler-config.yaml"'
+          - ssh cp-1 'crictl stop $(crictl ps -q --name kube-scheduler)'
+      - name: a plugin that scores both alike
+        fails: placed
+        steps:
+          - 'ssh cp-1 "sed -i ''/TaintToleration/s/weight: ./weight: 10/'' /etc/kubernetes/scheduler-config.yaml"'
+          - ssh cp-1 'crictl stop $(crictl ps -q --name kube-scheduler)'
+      - name: a weight of zero
+        fails: placed
+        steps:
+          - 'ssh cp-1 "sed -i ''/ImageLocality/s/weight: ./weight: 0/'' /etc/kubernetes/scheduler-config.yaml"'
+          - ssh cp-1 'crictl stop $(crictl ps -q --name kube-scheduler)'
+      - name: no restart
+        fails: placed
+        steps:
+          - 'ssh cp-1 "sed -i ''/NodeResourcesFit/s/weight: ./weight: 4/'' /etc/kubernetes/scheduler-config.yaml"'
+      - { name: closing the busy node, fails: rest, steps: [kubectl cordon node-2] }
+      - name: filling the busy node
+        fails: placed
+        steps:
+          - kubectl run f -n kube-public --image=nginx --overrides='{"spec":{"nodeName":"node-2","containers":[{"name":"f","image":"nginx","resources":{"requests":{"cpu":"900m"}}}]}}'
+      - name: pulling the image on both nodes
+        fails: placed
+        steps:
+          - kubectl run f --image=example.com/model:1 --overrides='{"spec":{"nodeName":"node-1"}}'
+          - { wait: 95s }
+          - kubectl delete pod f
+    alternatives:
+      - name: the lowest weight that wins
+        steps:
+          - 'ssh cp-1 "sed -i ''/NodeResourcesFit/s/weight: ./weight: 3/'' /etc/kubernetes/scheduler-config.yaml"'
+          - ssh cp-1 'crictl stop $(crictl ps -q --name kube-scheduler)'
