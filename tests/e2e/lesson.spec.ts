@@ -276,10 +276,10 @@ test('a summary shows the moment and the layers of the step that it names', asyn
   await reduceMotion(page);
   await open(page, '#/s/score?lang=en&s=summary');
   await expect(page.locator('.lesson-summary h2').first()).toBeVisible();
-  // The last step places another pod, and has the layer `free`.
+  // The last step places another pod.
   const picture = page.locator('.picture svg').first();
   await expect(picture).toContainText('model → node-1');
-  await expect(picture).not.toContainText('CPU free');
+  await expect(picture).not.toContainText('report');
 });
 
 test('a step plays by itself and reveals its sentence clause by clause', async ({ page }) => {

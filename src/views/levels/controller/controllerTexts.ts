@@ -136,8 +136,8 @@ const ko: typeof en = {
 
   you: (controller) => [`나: ${controller} 컨트롤러`, '나: 컨트롤러'],
   youAreDown: '나: 멈춤',
-  seeCache: ['캐시만 보임'],
-  seeCounts: ['개수만 보임'],
+  seeCache: ['내 캐시만 보임', '캐시만 보임'],
+  seeCounts: ['파드 개수만 보임', '개수만 보임'],
   seeNothing: '아무것도 안 보임',
   serverJob: '모든 변경이 여기를 거쳐요.',
   allRun: (count) => `파드 ${count}개가 실행돼요.`,

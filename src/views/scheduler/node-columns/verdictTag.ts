@@ -79,7 +79,7 @@ export function describeVerdict(
   lang: Lang,
 ): string[] {
   const texts = verdictTexts[lang];
-  if (refusal === null) return score && showsScore ? texts.score(score.total) : texts.fits;
+  if (refusal === null) return score && showsScore ? texts.score(score.total) : texts.fits();
   const { cause, operands } = refusal;
   const shortage = cause === 'reserved' ? undefined : describeShortage(refusal, texts);
   if (shortage) return shortage;

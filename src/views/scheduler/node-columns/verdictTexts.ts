@@ -6,7 +6,7 @@
 type TextsByName = Readonly<Record<string, string>>;
 
 const en = {
-  fits: ['fits'],
+  fits: (): string[] => ['fits'],
   score: (total: number) => [`fits · score ${total}`, `score ${total}`, `${total}`],
   evict: (victims: string) => [`evict ${victims}`, 'evict'],
   onlyFree: (cpus: number) =>
@@ -66,7 +66,7 @@ const en = {
 export type VerdictTexts = typeof en;
 
 const ko: VerdictTexts = {
-  fits: ['배치 가능', '가능'],
+  fits: () => ['배치 가능', '가능'],
   score: (total) => [`배치 가능 · ${total}점`, `${total}점`, `${total}`],
   evict: (victims) => [`${victims} 축출`, '축출'],
   onlyFree: (cpus) =>
