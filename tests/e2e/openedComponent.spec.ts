@@ -56,7 +56,7 @@ test('Details opens inside the frame, and leaves the controls and the statechart
     const power = page.locator(`[data-handle="power/${name}"]`);
     for (const content of ['.opened-details', '.opened-picture']) {
       await details.press('Enter');
-      await expect(find(page, `${content} svg`)).toBeVisible();
+      await expect(find(page, `${content} :is(svg, [role="grid"])`)).toBeVisible();
       await expect(details).toBeFocused();
       await expect(power).toHaveCount(1);
       const parts = ['.opened-frame', '.map-title-bar svg', '.opened-toggle', '.stage-companion'];

@@ -20,10 +20,7 @@ import {
 } from '../../etcd/logTable';
 import { strikeOut } from '../../etcd/ring/entries';
 import type { RaftScene, SceneMember } from './raftScene';
-import type { RaftStage } from './raftStage';
-
-/** The height of the line under the table that says how to read it. */
-const LEGEND_HEIGHT = 16;
+import { LEGEND_HEIGHT, type RaftStage } from './raftStage';
 
 interface EntryCell {
   readonly id: string;
@@ -87,11 +84,6 @@ function findResult(
   return (['lost', 'stale'] as const).find((harm) =>
     requests.some(({ result, pair }) => result === harm && pair === write),
   );
-}
-
-export function measureLogsHeight(memberCount: number): number {
-  const { headerHeight, rowPitch } = LOG_TABLE;
-  return (headerHeight + memberCount * rowPitch) * BASE_FONT_SIZE + LEGEND_HEIGHT;
 }
 
 export function layoutLogs(stage: RaftStage): Mark[] {

@@ -6,15 +6,17 @@
 import type { Lang } from '../../../i18n/text';
 import { type Area, area, type Point } from '../../../viz/geometry';
 import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
+import { LOG_TABLE } from '../../etcd/logTable';
 import { type RaftTexts, raftTexts } from '../../etcd/raftTexts';
 import { measureRing } from '../../etcd/ring/arrangeRing';
 import type { CaptionArea } from '../../etcd/ring/captions';
 import type { RingGeometry } from '../../etcd/ring/ringContext';
 import type { LevelCanvas } from '../roleView';
 import { type MemberLevelTexts, memberLevelTexts } from './memberTexts';
-import { measureLogsHeight } from './raftLogs';
 import type { RaftScene, SceneMember, ShownData } from './raftScene';
 
+/** The height of the line under the table of logs that says how to read it. */
+export const LEGEND_HEIGHT = 16;
 const LOGS = { width: 270, gap: 8 };
 /** In a higher area, the ring would give up its captions. */
 const MAX_HEIGHT_SHARE = 0.6;
@@ -80,4 +82,9 @@ function divideCanvas({ width, height, isNarrow }: LevelCanvas, logCount: number
     bounds: area(0, 0, x - LOGS.gap, height),
     logs: area(x, (height - logsHeight) / 2, LOGS.width, logsHeight),
   };
+}
+
+function measureLogsHeight(memberCount: number): number {
+  const { headerHeight, rowPitch } = LOG_TABLE;
+  return (headerHeight + memberCount * rowPitch) * BASE_FONT_SIZE + LEGEND_HEIGHT;
 }

@@ -20,6 +20,7 @@ async function readExamples(heading: string): Promise<string[]> {
 test('the reference lists every kind of address, and each formats back unchanged', async () => {
   const kinds: Record<Exclude<Route['kind'], 'unknown'>, 1> = {
     home: 1,
+    stories: 1,
     course: 1,
     instructors: 1,
     levels: 1,
