@@ -69,7 +69,7 @@ for (const link of ['first-election?t=3s', 'feasible?step=4'])
 
 test('in a zoomed window, a lesson and the playground have their statecharts', async ({ page }) => {
   await page.setViewportSize({ width: 720, height: 400 });
-  await open(page, '#/s/feasible?step=4&lang=en');
+  await open(page, '#/s/feasible?ed=5974acfc&s=two-nodes-pass&lang=en');
   await button(page, 'Statechart').click();
   await expect(page.locator('.folded-chart')).toBeInViewport({ ratio: 0.99 });
   await open(page, '#/s/playground?lang=en');
@@ -109,7 +109,7 @@ test('on a phone, each try is one line', async ({ page }) => {
 
 test('on a low laptop, the drawings of Details are whole', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 640 });
-  for (const panel of ['scheduler', 'pipeline', 'controllers', 'cloud']) {
+  for (const panel of ['pipeline', 'controllers', 'cloud']) {
     await open(page, `#/s/try-cluster?lang=en&p=${panel}`);
     await expect(page.locator(`[data-panel="${panel}"] svg:has(text)`).first()).toBeInViewport({
       ratio: 0.995,

@@ -74,9 +74,9 @@ test('an image that is assumed to exist is listed as an assumption, not a warnin
   await expect(page.locator('[data-notice=doubts]')).toHaveText(/^What this run assumes.*"pg:1"/);
 });
 
-test('the course page leads to the example', async ({ page }) => {
-  await open(page, '#/course?lang=en');
-  await page.getByText('Examples').click();
+test('the tab of stories leads to the example', async ({ page }) => {
+  await open(page, '#/?lang=en');
+  await page.getByRole('link', { name: 'Stories' }).click();
   const link = await page.getByRole('link', { name: 'Stuck workloads' }).getAttribute('href');
   await open(page, `${link}?t=4s&of=statefulset/default/db`);
   await expect(page.locator('.workload-history select')).toHaveValue('statefulset/default/db');
