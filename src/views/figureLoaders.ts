@@ -49,5 +49,5 @@ export const NUMBERS_LOADERS: Readonly<
   cloud: async () =>
     (await import('./cloud-controller-manager/provider/CloudProviderFigure')).getCloudTable,
   placement: async () =>
-    (await import('./scheduler/lesson-placement/placementFilterResults')).buildPlacementTable,
+    (await import('./scheduler/lesson-placement/PlacementFigure')).buildPlacementTable,
 };

@@ -176,6 +176,8 @@ async function prefetchModules(): Promise<void> {
     import('./lessons/scenarioChecks'),
     import('./run/repeatedRequest'),
     import('./findWorker'),
+    import('./failureTables'),
+    import('../diagnosis/failures/tableInput'),
     import('./lessons/attempt'),
     import('../explain/feed/feedStops'),
     import('./experiments/experimentRun'),

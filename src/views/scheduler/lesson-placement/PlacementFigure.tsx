@@ -53,3 +53,5 @@ export default function PlacementFigure(props: FigureProps) {
     </div>
   );
 }
+
+export { buildPlacementTable } from './placementFilterResults';
