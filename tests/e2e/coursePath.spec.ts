@@ -94,7 +94,6 @@ test('a returning student has Continue and Review on a phone’s first screen', 
     await expect(link(name)).toBeInViewport({ ratio: 1 });
   await link('Continue').click();
   await expect(page).toHaveURL(/#\/s\/try-placement/);
-  await expect(link('Continue')).toHaveAttribute('href', '#/s/feasible');
-  await link('Continue').click();
+  await link('Continue the course').click();
   await expect(page).toHaveURL(/#\/s\/feasible/);
 });
