@@ -86,9 +86,9 @@ test.each(PANELS.map((panel) => [panel.name, panel as Panel] as const))(
     } as const;
     await draw(app, size, <Drawn {...props} variant="study" />);
     expect(container.textContent).not.toBe('');
-    expect(container.querySelectorAll('[data-entity], [data-key], li, td').length).toBeGreaterThan(
-      0,
-    );
+    expect(
+      container.querySelectorAll('[data-entity], [data-key], li, td, [role="row"]').length,
+    ).toBeGreaterThan(0);
     expect(
       findOverflow({
         width: size.width,

@@ -12,7 +12,8 @@ export function getAuthoringEntries({ place, run }: State): PaletteEntry[] {
     FIND_RUN_ENTRY,
     CLASSROOM_FILE_ENTRY,
     ...(run === null ? [] : [FORK_ENTRY]),
-    ...EXPORT_ENTRIES,
+    // A lab has nothing to export, because its run would give the fault away.
+    ...(place.page === 'lab' ? [] : EXPORT_ENTRIES),
   ];
 }
 
