@@ -92,9 +92,7 @@ for (const id of new Set(['first-election', ...pickLessonPerFigure()]))
             ),
           );
         expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
-        await expect(page.locator('.steps .again, .experiment-offer')).toHaveAccessibleName(
-          'Play again',
-        );
+        await expect(page.locator('[data-frame=play]')).toHaveAccessibleName('Play again');
         // Every control in the figure has an accessible name.
         expect(await page.getByRole('main').ariaSnapshot()).not.toMatch(/- (button|group)(:|$)/m);
         const [ask, gesture] = [lesson[step - 1].ask, lesson[step]?.gesture];
@@ -116,7 +114,7 @@ for (const id of new Set(['first-election', ...pickLessonPerFigure()]))
             await press(page, 'Enter');
           }
         }
-        if (ask || gesture) await expect(page.locator('.steps .next')).toBeFocused();
+        if (ask || gesture) await expect(page.locator('[data-frame=forward]')).toBeFocused();
         else await press(page, 'ArrowRight');
         await expect(sentence).toBeVisible();
         if (ask) {
@@ -433,7 +431,7 @@ for (const [width, height] of [
       await openWithReducedMotion(page, `${LESSON}&lang=en`);
       await expect(page.locator('[data-option]').first()).toBeVisible();
       const getFontSizes = () =>
-        page.locator('.step-text p, .option, .steps .btn, .header h1').evaluateAll((all) =>
+        page.locator('.step-text p, .option, .frame-footer .btn, .header h1').evaluateAll((all) =>
           all.map((item) => {
             const lesson = item.closest<HTMLElement>('.lesson-page') ?? document.body;
             const scale = lesson.getBoundingClientRect().width / lesson.offsetWidth;
@@ -496,7 +494,7 @@ test('1.4.10: a phone with a short window shows the sentence and every option at
       .evaluate((item, name) => item.getBoundingClientRect()[name], side);
   await expect(page.locator('[data-option="3"]')).toBeEnabled();
   await expect
-    .poll(async () => (await edge('.option', 'bottom')) - (await edge('.steps', 'top')))
+    .poll(async () => (await edge('.option', 'bottom')) - (await edge('.frame-footer', 'top')))
     .toBeLessThanOrEqual(0);
   expect(await edge('.step-text', 'top')).toBeGreaterThanOrEqual(0);
 });
@@ -597,12 +595,14 @@ test.describe('in presentation mode', () => {
     await page.keyboard.press('PageDown');
     await expect(code).toHaveCount(0);
     await expect(page.locator('.step-text p')).toHaveAttribute('data-step', '3');
-    await expect(page.locator('.steps')).toHaveCSS('opacity', '0');
+    await expect(page.locator('[data-frame=forward]')).toHaveCSS('opacity', '0');
     await expect(page.locator('#stage')).toHaveCSS('cursor', 'none');
     // The buttons hide again once the pointer has rested for two seconds.
     await expect(async () => {
       await page.mouse.move(200, 200);
-      await expect(page.locator('.steps')).toHaveCSS('opacity', '1', { timeout: 2_000 });
+      await expect(page.locator('[data-frame=forward]')).toHaveCSS('opacity', '1', {
+        timeout: 2_000,
+      });
     }).toPass();
     await press(page, 'e');
     await page.keyboard.press('b');

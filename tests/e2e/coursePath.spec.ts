@@ -4,7 +4,7 @@ import { expect, expectAccessible, open, test } from './support/test';
 
 const gesture = (page, thing = '') => page.locator(`[data-gesture="${thing}"]`);
 const getTraceHash = (page) => page.evaluate(() => window.orrery.traceHash());
-const forward = (page) => page.locator('.steps .next');
+const forward = (page) => page.locator('[data-frame=forward]');
 const prompt = (page) => page.locator('.step-question:not(.later)');
 
 test('a lesson waits for its gestures, and plays the same run as a link to their steps', async ({

@@ -11,7 +11,7 @@ test("a lesson's dial answers while it is dragged, and marks how long kubectl wo
   const answer = page.locator('#narration [role="status"]');
   await expect(answer).toContainText('works');
   const mark = page.getByRole('button', { name: 'works up to here: 364d' });
-  await expect(page.locator('.steps .next')).toHaveText('Continue');
+  await expect(page.locator('[data-frame=forward]')).toHaveText('Continue');
   await expectAccessible(page);
   const slider = page.getByRole('slider', { name: 'Age of the cluster' });
   const { x = 0, y = 0, width = 0, height = 0 } = (await slider.boundingBox()) ?? {};

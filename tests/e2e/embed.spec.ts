@@ -69,7 +69,7 @@ plainTest(
       '[data-entity="etcd/e1"] .body',
       '[data-entity="etcd/e3"] .body',
       '.step-text p',
-      '.next',
+      '[data-frame=forward]',
     ])
       await expect(frame.locator(part).first()).toBeInViewport({ ratio: 0.99 });
 
@@ -193,7 +193,6 @@ plainTest(
 
 test("Share gives the lesson's own page for an unmodified lesson", async ({ page, baseURL }) => {
   await open(page, '#/s/minority-leader?step=2');
-  await page.getByTitle('More').click();
   await page.getByRole('button', { name: 'Share' }).click();
   await expect(page.getByRole('textbox', { name: 'Link' })).toHaveValue(
     new RegExp(`^${baseURL}/s/minority-leader/\\?n=2&s=partition&ed=[0-9a-f]{8}$`),
@@ -243,7 +242,7 @@ plainTest("a host's play runs an experiment, and one step passes it", async ({ p
   await expectMessage(page, { type: 'ready', step: 2, playing: false });
   await send(page, { type: 'play' });
   await expect(frame.locator('.step-text')).toHaveText('Only 2 CPUs are free.');
-  await expect(frame.getByRole('button', { name: 'Run again' })).toBeInViewport();
+  await expect(frame.getByRole('button', { name: 'Play again' })).toBeInViewport();
   await send(page, { type: 'step', by: 1 });
   await expectMessage(page, { type: 'step', step: 3 });
   await send(page, { type: 'seek', step: 'summary' });
@@ -272,7 +271,6 @@ plainTest(
   "Share's frame names its edition, whose steps count from 1",
   async ({ page, baseURL }) => {
     await open(page, '#/s/taints?lang=en');
-    await page.getByTitle('More').click();
     await page.getByRole('button', { name: 'Share' }).click();
     await page.getByRole('button', { name: 'Embed' }).click();
     const address = page.getByLabel('For a site that asks for an address');

@@ -64,7 +64,7 @@ for (const { lesson, id, experiment } of EXPERIMENTS)
         await waitForExperiment(page, 'set');
         await page.evaluate(() => document.fonts.ready.then(window.orrery.settled));
         const { boxes } = await measureExperiment(page);
-        const forward = page.locator('.steps .next');
+        const forward = page.locator('[data-frame=forward]');
         for (const choice of ['tempting', 'right']) {
           for (const { name, values, start } of experiment.controls) {
             const wanted = String(experiment.showMe[choice][name] ?? start);
@@ -80,7 +80,7 @@ for (const { lesson, id, experiment } of EXPERIMENTS)
           expect(await measureExperiment(page)).toEqual({ faults: [], boxes });
         }
         if (runsInCi) await expectAccessible(page);
-        const opener = page.locator('.frame-footer [aria-haspopup="dialog"]');
+        const opener = page.locator('[data-frame=aside] [aria-haspopup="dialog"]');
         if (width < 640 || theme === 'projector') await opener.click();
         await expect(page.locator('.setting-table [data-try]')).toHaveCount(2);
         await page.locator('.experiment-yaml').scrollIntoViewIfNeeded();
@@ -142,7 +142,7 @@ test('the keyboard goes from the rule to the gesture of the next step', async ({
     await linkToExperimentLesson('s=try-it&set=request.1,limit.none,rule&lang=en', addGesture),
   );
   await waitForExperiment(page, 'judged');
-  await page.locator('.steps .next').press('Enter');
+  await page.locator('[data-frame=forward]').press('Enter');
   await expect(page.locator('.step-text')).toContainText('Cordon node-1.');
   await expect(page.locator('[data-gesture]')).toBeFocused();
   await page.keyboard.press('Enter');
@@ -206,9 +206,9 @@ test('a phone votes on each control, and the clicker plays the choice', async ({
   await vote('Limit', 2);
   await expect(wall).toHaveURL(/set=request\.3,limit\.same,run/);
   await expect(wall.locator('.step-text')).toContainText('The class’s choice: Only');
-  await expect(wall.locator('.steps .next')).toHaveText('Show a solution');
+  await expect(wall.locator('[data-frame=forward]')).toHaveText('Show a solution');
   await wall.evaluate(() => document.documentElement.toggleAttribute('data-idle', true));
-  await expect(wall.locator('.steps')).toHaveCSS('opacity', '1');
+  await expect(wall.locator('[data-frame=forward]')).toHaveCSS('opacity', '1');
   await wall.getByRole('button', { name: 'Vote again' }).click();
   await vote('Request', 0);
   await vote('Limit', 0);

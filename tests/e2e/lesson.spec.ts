@@ -211,7 +211,7 @@ function findHiddenParts(page: Page): Promise<readonly string[]> {
       ...inside.querySelectorAll(selectors),
     ];
     const stage = document.querySelector('.lesson-figure');
-    const next = document.querySelector('.steps .next');
+    const next = document.querySelector('[data-frame=forward]');
     if (stage === null || next === null) return ['the figure area is missing'];
     const isInside = (item: DOMRect, other: DOMRect) =>
       item.left >= other.left - 1 &&
@@ -261,7 +261,7 @@ function sentence(page: Page) {
   return page.locator('.step-text p').first();
 }
 
-const next = (page: Page) => page.locator('.steps .next');
+const next = (page: Page) => page.locator('[data-frame=forward]');
 
 /** Opens a step at its question or its final frame. */
 async function openStepEnd(page: Page, step: number, id = 'first-election'): Promise<void> {
@@ -297,9 +297,9 @@ test('a step plays by itself and reveals its sentence clause by clause', async (
   });
   await next(page).click();
   // Space controls playback, not the button that was clicked.
-  await expect(page.locator('.steps .again')).toHaveText('Pause');
+  await expect(page.locator('[data-frame=play]')).toHaveText('Pause');
   await page.keyboard.press('Space');
-  await expect(page.locator('.steps .again')).toHaveText('Play');
+  await expect(page.locator('[data-frame=play]')).toHaveText('Play');
   await page.keyboard.press('Space');
   await resumeMotion(page);
   await oneGrayClause;
@@ -434,13 +434,13 @@ test('the summary has terms and a misconception, and its task can fail and be so
   await expect(page).not.toHaveURL(/replicas-heal/);
 });
 
-test('on a phone, the last step has the task in view and its progress in the header', async ({
+test('on a phone, the last step has the task in view and its count in the bar', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, '#/s/cluster-components?s=summary');
   await expect(page.getByRole('link', { name: 'Start the task' })).toBeInViewport();
-  expect((await page.locator('.progress-bar').boundingBox())?.y).toBeLessThan(48);
+  await expect(page.locator('.frame-footer .place')).toBeInViewport();
   await expect(page.locator('[data-labs] a')).toBeInViewport();
   await expect(page.locator('[data-labs] a')).toHaveText(['Your first Deployment']);
 });
@@ -525,7 +525,7 @@ test('a pod in the figure can be the answer, and a wrong pod gets its own explan
 test('a challenge offers Play after an action while paused', ROTATING, async ({ page }) => {
   await open(page, `${await linkToButtonLesson('first-election')}?step=8&lang=en`);
   await expect(page.locator('.summary-task')).toBeVisible();
-  await chooseFromMenu(page, 'More', 'Explore');
+  await chooseFromMenu(page, 'Other controls', 'Explore');
   await page.locator('[data-panel="raft"] [data-entity="etcd/e2"] .body').first().click();
   const play = page.locator('.challenge').getByRole('button', { name: 'Play' });
   await expect(play).toBeHidden();
@@ -541,7 +541,7 @@ test(
   async ({ page }) => {
     await open(page, `${await linkToButtonLesson('custom-scheduler')}?step=6&lang=en`);
     await expect(page.locator('.summary-task')).toBeVisible();
-    await chooseFromMenu(page, 'More', 'Explore');
+    await chooseFromMenu(page, 'Other controls', 'Explore');
     await page.getByRole('button', { name: 'Give each scheduler a pod' }).click();
     await expect(page.locator('[data-panel="placement"]')).toContainText('OutOfcpu');
     await expect(page.locator('[data-own-run]')).toContainText(
@@ -561,8 +561,8 @@ test('V shows the numbers behind the figure, Esc closes them, and a question hid
   await openStepEnd(page, 4);
   const numbers = page.locator('.numbers table');
   async function expectNoNumbers(): Promise<void> {
-    await chooseFromMenu(page, 'More');
-    await expect(page.getByRole('button', { name: 'Source' })).toBeVisible();
+    await chooseFromMenu(page, 'Other controls');
+    await expect(page.getByRole('button', { name: /^Explore/ })).toBeVisible();
     await expect(page.getByRole('button', { name: 'Numbers' })).toHaveCount(0);
     await page.keyboard.press('Escape');
   }
@@ -579,24 +579,11 @@ test('V shows the numbers behind the figure, Esc closes them, and a question hid
   await expect(page.locator('.option')).toHaveCount(3);
   await expectNoNumbers();
   await open(page, '#/s/cap-side-by-side?lang=en&step=4&e=8');
-  await chooseFromMenu(page, 'More', 'Numbers');
+  await chooseFromMenu(page, 'Other controls', 'Numbers');
   await expect(numbers.getByRole('row', { name: /^etcd n4 n5/ })).toContainText('0 of ');
   // The revision axis already shows all its numbers.
   await open(page, '#/s/revisions-watch?lang=en');
   await expectNoNumbers();
-});
-
-test("More shows the lesson's source document", async ({ page }) => {
-  await open(page, '#/s/quorum-loss?lang=en');
-  await page.getByText('More', { exact: true }).click();
-  await page.getByRole('button', { name: 'Source' }).click();
-  const dialog = page.getByRole('dialog', { name: 'quorum-loss.yaml' });
-  await expect(dialog.getByRole('textbox', { name: 'Source' })).toHaveValue(
-    readFileSync('public/scenarios/quorum-loss.yaml', 'utf8'),
-  );
-  await expect(dialog.getByRole('button', { name: 'Copy' })).toBeFocused();
-  await page.keyboard.press('Escape');
-  await expect(dialog).toHaveCount(0);
 });
 
 test('on a phone the last figure is above the summary text', async ({ page }) => {

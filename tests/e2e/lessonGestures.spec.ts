@@ -45,7 +45,7 @@ for (const id of LESSON_IDS)
         await expect(page.locator('[data-gesture]')).toHaveCount(things.length);
         for (const thing of things) await press(page.locator(`[data-gesture="${thing}"]`));
         await expectStep(page, index + 1);
-        await page.locator('.steps .back').click();
+        await page.locator('[data-frame=back]').click();
         await expectStep(page, index);
       }
     }

@@ -124,7 +124,6 @@ test('Share frees one control of an experiment, also after a reload', async ({ p
   const setting = 'read.serializable,leader.seoul,follower.frankfurt';
   await open(page, `#/s/pacelc-else?s=fast-and-fresh&set=${setting},set&lang=en`);
   await expect(page.locator('.experiment-goals')).toBeVisible();
-  await page.getByText('More', { exact: true }).click();
   await page.getByRole('button', { name: 'Share' }).click();
   await page.getByRole('checkbox', { name: '--consistency' }).check();
   const field = page.locator('.share-url textarea');

@@ -121,13 +121,8 @@ async function finishActivation(page: Page): Promise<void> {
   await session.detach();
 }
 
-async function chooseMenuItem(page: Page, name: string): Promise<void> {
-  await page.locator('.menu > summary').last().click();
-  await page.getByRole('button', { name, exact: true }).click();
-}
-
 async function openDialog(page: Page): Promise<void> {
-  await chooseMenuItem(page, 'Share');
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
   await page.getByRole('button', { name: 'Files' }).click();
   await page.getByRole('button', { name: 'Download for classroom' }).click();
 }
@@ -168,7 +163,7 @@ test(
       await waitUntilReady(page);
       expect(await getFingerprint(page)).toBe(served);
       expect(await fetchStatus(page, 'class.json')).toBe(0);
-      await chooseMenuItem(page, 'Share');
+      await page.getByRole('button', { name: 'Share', exact: true }).click();
       await page.getByRole('button', { name: 'Files' }).click();
       await expect(page.getByRole('dialog').getByText('Works offline')).toBeVisible();
       await page.keyboard.press('Escape');
@@ -230,7 +225,7 @@ test(
     }
 
     await test.step('a new version is announced only after the presentation ends', async () => {
-      await chooseMenuItem(page, 'Present');
+      await chooseFromMenu(page, 'More', /^Present$/);
       await deploy('next');
       expect(site.requested.filter((path) => /^assets\/.*(?<!json)$/.test(path))).toEqual([]);
       await expect(notice).toHaveCount(0);
@@ -371,7 +366,6 @@ test(
       .toBeGreaterThan(0);
 
     await test.step('shared links point to the site, and a notice says that phones cannot follow', async () => {
-      await file.getByTitle('More', { exact: true }).click();
       await file.getByRole('button', { name: 'Share' }).click();
       await expect(file.locator('.share-url textarea')).toHaveValue(
         new RegExp(`^${baseURL}/s/node-selector/`),

@@ -222,9 +222,7 @@ async function playLesson(tab: Tab): Promise<void> {
     const controls = [
       '[data-gesture]:not([aria-disabled])',
       '[data-option]:enabled',
-      // After a lost try, the main button would only run it again.
-      '.experiment[data-phase="run"]:has(li[data-state="missed"]) .experiment-offer',
-      '.steps .next',
+      '[data-frame=forward]',
     ];
     await tab.clickFirstOf(controls);
     return false;
@@ -256,7 +254,7 @@ async function walkThroughPages(tab: Tab): Promise<void> {
     await tab.find('.lesson-figure svg');
     await tab.find('.frame-footer .place', '1 of');
     await expect(async () => {
-      await tab.click('.steps .next');
+      await tab.click('[data-frame=forward]');
       expect(
         await tab.evaluate("document.querySelector('.frame-footer .place').textContent"),
       ).toMatch(/^2 of/);

@@ -83,7 +83,7 @@ async function listWork(): Promise<Record<string, Work>> {
       link: '#/s/taints?s=reserve-gpu',
       async make(page) {
         await waitForExperiment(page, 'set');
-        await page.locator('.steps .next').click();
+        await page.locator('[data-frame=forward]').click();
         await expectStored(page, 'orrery.tries');
       },
       find: (page) => expect(page.locator('.setting-table [data-try]')).toHaveCount(1),

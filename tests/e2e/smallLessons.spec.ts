@@ -29,7 +29,7 @@ for (const route of new Set([...IN_CI, ...ROUTES]))
         ),
       );
       expect(Math.min(...sizes)).toBeGreaterThan(11.95);
-      await expect(page.locator('.steps .next')).toBeInViewport();
+      await expect(page.locator('[data-frame=forward]')).toBeInViewport();
     },
   );
 

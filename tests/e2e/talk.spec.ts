@@ -50,7 +50,7 @@ test('a talk is built, printed, and played from its link with a clicker', async 
   await page.goto(link);
   await expect(page.getByRole('heading', { name: '<b>Week 3</b>' })).toBeVisible();
   await presentFirstPart(page);
-  await expect(page.locator('.steps .next.primary')).toHaveText('Next part');
+  await expect(page.locator('[data-frame=forward].primary')).toHaveText('Next part');
   await expect(page.locator('.frame-footer .place')).toHaveText('1 of 1');
   await expect(page.locator('html')).toHaveAttribute('data-clicker');
   await page.keyboard.press('PageDown');
@@ -88,7 +88,7 @@ test('a presented talk has a title, a summary without homework, and an ending', 
   await expect(title).toBeVisible();
   await expectAccessible(page);
   await page.getByRole('button', { name: 'Start' }).click();
-  await expect(page.locator('.steps .next')).toHaveText('Next part');
+  await expect(page.locator('[data-frame=forward]')).toHaveText('Next part');
   // A press before the step is shown never leaves a part, whose end the class has yet to see.
   await expect(summary).toContainText('A common misconception');
   await expect(page.locator('html')).toHaveAttribute('data-clicker');
@@ -100,7 +100,6 @@ test('a presented talk has a title, a summary without homework, and an ending', 
 
 test('Share adds an experiment to the talk, and the picker tags its lesson', async ({ page }) => {
   await open(page, '#/s/taints?s=reserve-gpu&lang=en');
-  await page.getByTitle('More', { exact: true }).click();
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   await page.getByRole('button', { name: 'Add to talk' }).click();
   await page.getByRole('button', { name: 'Added. Open the talk' }).click();

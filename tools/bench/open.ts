@@ -35,7 +35,7 @@ const isPictureShown = () => {
     : (at('[data-step]')?.textContent ?? '') !== ''
       // An empty store has no entities yet, so its labels count as the picture.
       && isVisible('#stage [data-entity], #stage [data-layer] text')
-      && at('.step-buttons .primary, .steps .next') !== null;
+      && at('.step-buttons .primary, [data-frame=forward]') !== null;
 };
 const poll = () => {
   if (!isPictureShown()) requestAnimationFrame(poll);

@@ -37,7 +37,7 @@ export function timeChoices(page: Page): Promise<TimedChoice[]> {
         await new Promise(requestAnimationFrame);
         const status = document.querySelector<HTMLElement>('.experiment')?.dataset.status;
         if (status === 'playing' || status === 'judged') break;
-        if (status === 'set') document.querySelector<HTMLElement>('.steps .next')?.click();
+        if (status === 'set') document.querySelector<HTMLElement>('[data-frame=forward]')?.click();
         else if (status === 'computing') wasComputed = true;
         else throw new Error(`after ${handle}, the experiment's status is ${status}`);
       }

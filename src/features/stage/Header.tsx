@@ -39,7 +39,7 @@ interface HeaderProps {
   readonly children?: ReactNode;
 }
 
-export function Header({ title, back, more, settings, children, ...props }: HeaderProps) {
+export function Header({ title, back, more, settings, share, children, ...props }: HeaderProps) {
   const texts = useWorkspaceTexts();
   const translate = useTranslate();
   const licenses = useLicenses();
@@ -49,7 +49,6 @@ export function Header({ title, back, more, settings, children, ...props }: Head
   const isHome = useOrreryState(
     (state) => state.place.page === 'stories' || getHomePicture(state) !== undefined,
   );
-  const hasRun = useOrreryState(({ place }) => 'route' in place);
   const hasTitle = title !== undefined;
   const isCalm = props.isCalm === true || talk !== null;
   const Name = hasTitle ? 'div' : 'h1';
@@ -58,13 +57,6 @@ export function Header({ title, back, more, settings, children, ...props }: Head
       {texts.otherLang}
     </ViewButton>
   );
-  const {
-    share = isCalm && hasRun && (
-      <ViewButton aria-haspopup="dialog" changes={{ shareOpen: true }}>
-        {translate('bar.share')}
-      </ViewButton>
-    ),
-  } = props;
   const menuEntries = (
     <>
       <div className={isCalm ? 'menu-list' : 'menu-list phone-only'}>

@@ -1,16 +1,14 @@
 /**
- * The bar at the bottom of the stage. It has the playback controls with the story's markers, Change
- * and Break, Undo, Share, a menu of other controls, and the user's latest command. The timeline
- * opens above them.
+ * Fills the bar for a run: its story's marks, Change and Break, Undo, and the user's latest command.
+ * The timeline opens above it.
  */
 
 import './stageBar.css';
-import { type ComponentProps, type ReactElement, type ReactNode, useEffect, useState } from 'react';
-import { Dropdown, MenuButton, MenuGroup } from '../../components/Dropdown';
+import { type ReactElement, type ReactNode, useEffect, useState } from 'react';
+import { MenuButton, MenuGroup } from '../../components/Dropdown';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useAsync } from '../../hooks/useAsync';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { useTranslate } from '../../hooks/useTexts';
 import {
   findComparisonTarget,
   hasTries,
@@ -27,11 +25,12 @@ import {
   showsCharts,
 } from '../../store/panelSelectors';
 import { isFollowingStory } from '../../store/sharedStory';
-import { changeView } from '../../store/store';
+import { Bar, ToolButton } from '../tools/bar/Bar';
 import { useCommandRunner } from '../tools/command-steps/useCommandRunner';
+import { RunButtons } from '../tools/story/RunButtons';
 import { replayStory } from '../tools/story/replayStory';
 import { SpeedSelect } from '../tools/story/SpeedSelect';
-import { StoryBar } from '../tools/story/StoryBar';
+import { StoryTrack } from '../tools/story/StoryTrack';
 import { Clock, showsUsersBand, Timeline } from '../tools/timeline/Timeline';
 import { timelineTexts } from '../tools/timeline/texts';
 import { preloadComparison } from './comparisonParts';
@@ -42,13 +41,6 @@ import { useWorkspaceTexts } from './texts';
 // Viewing comes before acting, so the action definitions load after the first picture.
 const BranchChip = lazyComponent(() => import('../tools/actions/BranchChip'));
 const LatestCommand = lazyComponent(() => import('./LatestCommand'));
-
-const ICONS = {
-  undo: 'M5 1 1 5l4 4M1 5h9a5 5 0 0 1 0 10H5',
-  compare: 'M1 3h6v10H1zM9 3h6v10H9z',
-  share: 'M8 10V1M5 4l3-3 3 3M2 8v7h12V8',
-  more: 'M2 8h.1M8 8h.1M14 8h.1',
-};
 
 interface StageBarProps {
   /** False in an embedded page, which has no terminal panel and no share dialog. */
@@ -67,9 +59,8 @@ export function StageBar(props: StageBarProps): ReactElement {
   const { hasDock, hasViews, isShort, isHeightLimited, menus } = props;
   // A command plays step by step only while the controls that can pause it are shown.
   useCommandRunner();
-  const { store, labRules } = useOrrery();
+  const { labRules } = useOrrery();
   const texts = useWorkspaceTexts();
-  const translate = useTranslate();
   const labels = timelineTexts[useOrreryState(({ view }) => view.lang)];
   const hasTimeline = useOrreryState(showsTimeline);
   // A what-if with users opens the timeline automatically, but has no room for the branch chip. So
@@ -93,14 +84,7 @@ export function StageBar(props: StageBarProps): ReactElement {
       (isTerminalClosed || showsCaptions(state)),
   );
   const command = hasCommand && <LatestCommand hasDock={hasDock} />;
-  const shareButton = isOwnRun && (
-    <Control
-      icon="share"
-      text={translate('bar.share')}
-      aria-haspopup="dialog"
-      onClick={() => changeView(store, { shareOpen: true })}
-    />
-  );
+  const shortCommand = isShort && command && <div data-closes>{command}</div>;
   const terminalButton = hasTerminalButton && (
     <ViewButton
       className={isShort ? 'btn' : 'bar-prompt'}
@@ -120,33 +104,42 @@ export function StageBar(props: StageBarProps): ReactElement {
       aria-label={labels.timeline}
     >
       {hasTimeline && <Timeline isHeightLimited={isHeightLimited} />}
-      <div className={isShort ? 'bar-controls is-short' : 'bar-controls'}>
-        <StoryBar isShort={isShort} />
-        {hasClock && <Clock />}
-        {isOwnRun && (!isCalm || (isTimelineChosen && !isShort)) && <BranchChip />}
-        {hasMenus && menus && <div className="stage-menus">{menus}</div>}
-        {labRules === undefined && <CompareButton />}
-        {(hasDock || isCalm) && <UndoButton />}
-        {isShort ? terminalButton : shareButton}
-        {(hasDock || isCalm || isShort) && (
-          <Dropdown className="bar-more" title={texts.moreControls} label={<Icon name="more" />}>
-            <div className="menu-list">
-              {labRules === undefined && <StartAgainButton />}
-              {isShort && shareButton}
-              {isShort && <SpeedSelect />}
+      <Bar
+        isShort={isShort}
+        buttons={<RunButtons />}
+        track={<StoryTrack isShort={isShort} />}
+        speed={<SpeedSelect />}
+        tools={
+          <>
+            {hasClock && <Clock />}
+            {isOwnRun && (!isCalm || (isTimelineChosen && !isShort)) && <BranchChip />}
+            {hasMenus && menus && <div className="stage-menus">{menus}</div>}
+            {labRules === undefined && <CompareButton />}
+            {(hasDock || isCalm) && <UndoButton />}
+            {isShort && terminalButton}
+          </>
+        }
+        hasShare={isOwnRun}
+        menu={(hasDock || isCalm || isShort) && labRules === undefined && <StartAgainButton />}
+        menuGroups={
+          (hasDock || shortCommand) && (
+            <>
+              {hasDock && <ToolEntries hasMenuEntries={isOwnRun} hasViews={hasViews} />}
+              {hasDock && <PaceEntries />}
+              {shortCommand}
+            </>
+          )
+        }
+        end={
+          !isShort &&
+          (command || terminalButton || (isCalm && !hasDock)) && (
+            <div className="bar-command">
+              {command}
+              {terminalButton}
             </div>
-            {hasDock && <ToolEntries hasMenuEntries={isOwnRun} hasViews={hasViews} />}
-            {hasDock && <PaceEntries />}
-            {isShort && command && <div data-closes>{command}</div>}
-          </Dropdown>
-        )}
-        {!isShort && (command || terminalButton || (isCalm && !hasDock)) && (
-          <div className="bar-command">
-            {command}
-            {terminalButton}
-          </div>
-        )}
-      </div>
+          )
+        }
+      />
     </section>
   );
 }
@@ -162,7 +155,7 @@ function CompareButton(): ReactNode {
   }, [isOffered]);
   if (!isOffered && !isOpen) return null;
   return (
-    <Control
+    <ToolButton
       icon="compare"
       text={texts.compare}
       data-compare
@@ -194,7 +187,7 @@ function UndoButton(): ReactElement {
       names.describeBranchEdit(last.edit, last.branchSet.list, lang, buttons),
     );
   return (
-    <Control
+    <ToolButton
       icon="undo"
       text={undo}
       label={label}
@@ -291,30 +284,5 @@ function PaceEntries(): ReactElement {
         </ViewButton>
       ))}
     </MenuGroup>
-  );
-}
-
-interface ControlProps extends ComponentProps<'button'> {
-  readonly icon: keyof typeof ICONS;
-  readonly text: string;
-  /** The tooltip and accessible name, if they should say more than `text`. */
-  readonly label?: string | undefined;
-}
-
-/** A button with a text and an icon. CSS shows the text, or the icon where space is tight. */
-function Control({ icon, text, label = text, ...props }: ControlProps): ReactElement {
-  return (
-    <MenuButton className="btn" aria-label={label} title={label} {...props}>
-      <span>{text}</span>
-      <Icon name={icon} />
-    </MenuButton>
-  );
-}
-
-function Icon({ name }: { readonly name: keyof typeof ICONS }) {
-  return (
-    <svg className="line-icon" viewBox="0 0 16 16" aria-hidden="true">
-      <path d={ICONS[name]} />
-    </svg>
   );
 }

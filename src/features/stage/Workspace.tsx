@@ -36,6 +36,7 @@ import { COMPANION_LOADERS } from '../../views/companionLoaders';
 import { ActionLimitNotice } from '../session/notices/ActionLimitNotice';
 import { BatchNotice } from '../session/notices/BatchNotice';
 import { usePicturePlayback } from '../session/playback/usePicturePlayback';
+import { MIN_FULL_BAR_WIDTH } from '../tools/bar/Bar';
 import StepSentence from '../tools/command-steps/StepSentence';
 import { ScaleNote } from '../tools/users/ScaleNote';
 import { CompanionRow } from './CompanionRow';
@@ -335,7 +336,7 @@ function getStoryRow(state: State): 'title' | 'notes' | 'question' | undefined {
 
 /** On a phone, and where tries.css lets the bar share its row with the tries. */
 function hasShortBar(width: number, height: number): boolean {
-  return width < 560 || (width < 1000 && height < 380);
+  return width < MIN_FULL_BAR_WIDTH || (width < 1000 && height < 380);
 }
 
 function placeDock(width: number, height: number, isProjectedMap: boolean): DockPlace {

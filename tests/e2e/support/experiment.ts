@@ -51,12 +51,13 @@ export function measureExperiment(page: Page): Promise<{ faults: string[]; boxes
       ),
       ...all('.control-rows text').filter(({ textContent }) => textContent.includes('…')),
     ].map((part) => `${part.getAttribute('class')} "${part.textContent.slice(0, 40)}" is cut off`);
-    const boxes = [...parts, ...all('.steps .next, .experiment-bench > .experiment-notebook')].map(
-      (part) => {
-        const { x, y, height } = part.getBoundingClientRect();
-        return [x, y, height].map(Math.round).join();
-      },
-    );
+    const boxes = [
+      ...parts,
+      ...all('[data-frame=forward], .experiment-bench > .experiment-notebook'),
+    ].map((part) => {
+      const { x, y, height } = part.getBoundingClientRect();
+      return [x, y, height].map(Math.round).join();
+    });
     return { faults, boxes: boxes.join(' ') };
   });
 }

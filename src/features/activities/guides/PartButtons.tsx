@@ -3,7 +3,7 @@
 import { useOrreryState, usePageStore } from '../../../hooks/useOrrery';
 import { requestActivityExit } from '../../../store/actions/activity';
 import type { OpenedLab } from '../../session/saved-work/openLab';
-import { FrameFooter } from '../../tools/activity/FrameFooter';
+import { ActivityBar } from '../../tools/activity/ActivityBar';
 import { useGuideTexts } from './guideTexts';
 import { NextGuide } from './NextGuide';
 
@@ -27,7 +27,7 @@ export function PartButtons({ opened, number, hasLinks, isWaiting, onMoveToPart 
   const nextLabel = nextPart?.chapter ? texts.nextChapter : texts.next;
   if (talk !== null)
     return (
-      <FrameFooter
+      <ActivityBar
         back={{
           label: texts.back,
           isDisabled: number === 1 && talk.index === 0,

@@ -2,18 +2,20 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { lazyComponent } from '../../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { isFoundRun } from '../../session/playback/lessonSteps';
-import { FrameFooter } from '../../tools/activity/FrameFooter';
+import { ActivityBar } from '../../tools/activity/ActivityBar';
 import { useAwaitedGesture } from './awaitedGesture';
 import { useActiveQuestion, useLessonContext, useLessonPlaybackState } from './lessonContext';
 import { lessonTexts } from './lessonTexts';
 import { StepTrack } from './StepTrack';
 import { isAtPartEdge } from './stepRange';
+import { useLessonBar } from './useLessonBar';
 import { useNextStop } from './useNextStop';
 
 const TaskLink = lazyComponent(() => import('./TaskLink'));
 
 interface Props {
   readonly aside?: ReactNode;
+  readonly menuEntries?: ReactNode;
   /** The forward button makes the awaited gesture, and has its words. */
   readonly hasGestureButton?: boolean;
 }
@@ -42,8 +44,8 @@ function useIsLate(): boolean {
   return isLate;
 }
 
-/** The lesson's footer: its steps, Pause, Back and the way forward. */
-export function Controls({ aside, hasGestureButton = false }: Props) {
+/** The bar of a lesson's step. */
+export function Controls({ aside, menuEntries, hasGestureButton = false }: Props) {
   const isLate = useIsLate();
   const lang = useOrreryState(({ view }) => view.lang);
   const labels = lessonTexts[lang];
@@ -91,21 +93,16 @@ export function Controls({ aside, hasGestureButton = false }: Props) {
         : leadsBack
           ? labels.done
           : labels.next;
+  const lessonBar = useLessonBar(!isLast, menuEntries);
   const isUnderway = state === 'playing' || state === 'paused';
   const forwardLabel = isUnderway ? labels.skip : nextLabel;
-  const playLabel = state === 'playing' ? labels.pause : labels.play;
   return (
-    <FrameFooter
-      progress={<StepTrack />}
+    <ActivityBar
+      {...lessonBar}
+      track={<StepTrack />}
       aside={
         <>
-          {talk && <StepTrack />}
           {aside}
-          {!isLast && (
-            <button type="button" className="again" onClick={lessonPlayback.toggle}>
-              {isUnderway ? playLabel : labels.replay}
-            </button>
-          )}
           {isLast && task && !talk && !isEmbedded && <TaskLink document={task.document} />}
         </>
       }

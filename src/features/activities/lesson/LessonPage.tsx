@@ -17,7 +17,7 @@ import { openStop } from '../../session/catalog/coursePath';
 import { getNextLessonId } from '../../session/catalog/lessonPath';
 import { buildLink } from '../../session/links/buildLink';
 import { browserClock } from '../../session/playback/drawingLoop';
-import { LessonBar } from './LessonBar';
+import { LessonHeader } from './LessonHeader';
 import { LessonStep } from './LessonStep';
 import { useStepComponent } from './Locator';
 import { LessonContext, type LessonContextValue, useLessonPlaybackState } from './lessonContext';
@@ -124,7 +124,6 @@ export function LessonFrame({ aside }: { readonly aside?: ReactNode }) {
   );
   useKeptFocus(pageRef, isExperiment);
   const nameTones = useDrawnNameTones(pageRef);
-  const isInTalk = useOrreryState(({ view }) => view.talk !== null);
   const component = useStepComponent();
 
   /**
@@ -139,7 +138,7 @@ export function LessonFrame({ aside }: { readonly aside?: ReactNode }) {
         ?.focus({ preventScroll: true });
     // A chosen option is disabled, so move the focus to Next.
     else if (target instanceof Element && target.matches('[data-option]:focus'))
-      document.querySelector<HTMLElement>('.steps .next')?.focus();
+      document.querySelector<HTMLElement>('[data-frame=forward]')?.focus();
   }
 
   return (
@@ -149,7 +148,6 @@ export function LessonFrame({ aside }: { readonly aside?: ReactNode }) {
       ref={pageRef}
       className="lesson-page"
       data-component={component ?? undefined}
-      data-titled={!isInTalk || undefined}
       onClick={moveFocusAfterClick}
     >
       <NameTonesContext value={nameTones}>
@@ -168,17 +166,17 @@ export function LessonFrame({ aside }: { readonly aside?: ReactNode }) {
 
 function LoadingExperiment(): ReactNode {
   useLessonKeys();
-  return !useOrrery().containerRef && <LessonBar />;
+  return !useOrrery().containerRef && <LessonHeader />;
 }
 
 /** An experiment has a frame of its own, so the element with the focus goes when it opens or closes. */
 function useKeptFocus(pageRef: RefObject<HTMLElement | null>, isExperiment: boolean): void {
   const hadFocus = pageRef.current?.contains(document.activeElement);
-  const wasOnNext = hadFocus && document.activeElement?.matches('.steps .next');
+  const wasOnNext = hadFocus && document.activeElement?.matches('[data-frame=forward]');
   // biome-ignore lint/correctness/useExhaustiveDependencies: only a change of frames loses the focus.
   useEffect(() => {
     if (!hadFocus || document.activeElement !== document.body) return;
-    const selector = wasOnNext ? '.steps .next' : '[data-frame="picture"]';
+    const selector = wasOnNext ? '[data-frame=forward]' : '[data-frame="picture"]';
     pageRef.current?.querySelector<HTMLElement>(selector)?.focus({ preventScroll: true });
   }, [pageRef, isExperiment]);
 }

@@ -25,9 +25,9 @@ import { useAwaitedGesture } from './awaitedGesture';
 import { Candidates } from './Candidates';
 import { Controls } from './Controls';
 import { FigureNumbers, NumbersButton } from './FigureNumbers';
-import { LessonBar } from './LessonBar';
 import { LessonFigure } from './LessonFigure';
 import { LessonHandles } from './LessonHandles';
+import { LessonHeader } from './LessonHeader';
 import { LessonStage } from './LessonStage';
 import { Locator } from './Locator';
 import { useActiveQuestion, useLessonPlaybackState } from './lessonContext';
@@ -111,7 +111,7 @@ export function LessonStep({ pageRef, aside }: Props): ReactElement {
 
   return (
     <>
-      {!isNested && <LessonBar more={<NumbersButton />} />}
+      {!isNested && <LessonHeader />}
       <Notice />
       <LessonHandles>
         <ActivityFrame
@@ -133,6 +133,7 @@ export function LessonStep({ pageRef, aside }: Props): ReactElement {
           footer={
             <Controls
               hasGestureButton={hasButton}
+              menuEntries={<NumbersButton />}
               aside={
                 <>
                   {aside}

@@ -1,7 +1,5 @@
-import './stepTrack.css';
 import { useMemo } from 'react';
 import type { ActorTone } from '../../../explain/wording/describeActor';
-import { lazyComponent } from '../../../hooks/lazyModule';
 import { useOrreryState } from '../../../hooks/useOrrery';
 import type { Scenario } from '../../../scenario/format/types';
 import {
@@ -9,22 +7,13 @@ import {
   findSegmentIndex,
   type TrackSegment,
 } from '../../session/playback/trackSegments';
-import { ProgressBar } from '../../tools/activity/ProgressBar';
-import { MarkRow } from '../../tools/story/MarkRow';
+import { MarkRow } from '../../tools/bar/MarkRow';
 import { useLessonContext, useLessonPlaybackState } from './lessonContext';
 import { lessonTexts } from './lessonTexts';
 import { getStepComponent } from './stepComponent';
 import { getStepRange } from './stepRange';
 
-// It has the timeline's texts, which a lesson's first picture does not wait for.
-export const LessonSpeed = lazyComponent(async () => ({
-  default: (await import('../../tools/story/SpeedSelect')).SpeedSelect,
-}));
-
-/**
- * A lesson's steps as the marks of the stage's bar, with its speed. In a talk, whose chapters take
- * that place, only the step's number is shown.
- */
+/** A lesson's steps as the bar's marks. In a talk, whose chapters are the marks, only their count. */
 export function StepTrack() {
   const labels = lessonTexts[useOrreryState(({ view }) => view.lang)];
   const scenario = useOrreryState(({ run }) => run?.input.scenario);
@@ -43,26 +32,22 @@ export function StepTrack() {
   }, [scenario, part]);
   const current = findSegmentIndex(marks, step);
   const place = (
-    <span className="place">{step >= 0 && labels.position(current + 1, marks.length)}</span>
+    <span className="track-caption place">
+      {step >= 0 && labels.position(current + 1, marks.length)}
+    </span>
   );
   if (part !== undefined) return place;
   return (
     <>
-      <div className="story-bar">
-        <div className="story-steps">
-          <MarkRow
-            marks={marks}
-            current={current}
-            label={labels.track}
-            getKey={(mark) => mark.step}
-            getText={(mark) => labels.goTo(marks.indexOf(mark) + 1, mark.hasQuestion)}
-            onChoose={(mark) => lessonNavigation.goTo(mark.step)}
-          />
-        </div>
-        {place}
-        <LessonSpeed />
-      </div>
-      <ProgressBar count={marks.length} current={current} />
+      <MarkRow
+        marks={marks}
+        current={current}
+        label={labels.track}
+        getKey={(mark) => mark.step}
+        getText={(mark) => labels.goTo(marks.indexOf(mark) + 1, mark.hasQuestion)}
+        onChoose={(mark) => lessonNavigation.goTo(mark.step)}
+      />
+      {place}
     </>
   );
 }

@@ -70,7 +70,7 @@ export default function WhatIfPage(): ReactElement {
     </button>
   );
   return (
-    <div className="run-page what-if-page" data-titled>
+    <div className="run-page what-if-page">
       <Header
         isCalm
         settings={<SettingsGroups />}

@@ -40,8 +40,6 @@ const en = {
   tryIt: 'Try it yourself, in a new situation',
   exploreHere: 'Explore from here',
   numbers: 'Numbers',
-  source: 'Source',
-  copy: 'Copy',
 };
 
 const ko: typeof en = {
@@ -82,8 +80,6 @@ const ko: typeof en = {
   tryIt: '새 상황에서 직접 해 보기',
   exploreHere: '여기서 탐색하기',
   numbers: '숫자',
-  source: '원본 문서',
-  copy: '복사',
 };
 
 export const lessonTexts: Readonly<Record<Lang, typeof en>> = { en, ko };

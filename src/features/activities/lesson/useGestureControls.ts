@@ -61,7 +61,7 @@ export function useGestureControls(figureRef: RefObject<HTMLElement | null>): Aw
         // Move focus to Next: the handle returns to its normal action, and a second Enter would
         // trigger it.
         if (document.activeElement?.matches(AWAITED_HANDLES))
-          document.querySelector<HTMLElement>('.steps .next')?.focus();
+          document.querySelector<HTMLElement>('[data-frame=forward]')?.focus();
         lessonNavigation.next();
       },
       confirmOtherAction(key) {

@@ -10,11 +10,12 @@ import { useCatalogEntries } from '../../../hooks/useCatalogEntries';
 import { useOrreryState, usePageStore } from '../../../hooks/useOrrery';
 import type { Checklist } from '../../../scenario/format/labTypes';
 import type { LevelPlay } from '../../../scenario/levels/types';
+import { LEVELS_PAGE } from '../../../store/appLocation';
 import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
 import { listLevelsOfSameRole } from '../../session/catalog/levelCourse';
 import { ActivityFrame } from '../../tools/activity/ActivityFrame';
-import { ProgressBar } from '../../tools/activity/ProgressBar';
 import { useShowVotes } from '../../tools/activity/poll';
+import { MarkRow } from '../../tools/bar/MarkRow';
 import { LabNotices, ReplayNotice } from '../labs/LabNotices';
 import { getActivityRules } from '../labs/labActivity';
 import type { LabRun } from '../labs/labRun';
@@ -95,8 +96,7 @@ export function RunningLevel(props: RunningLevelProps): ReactElement {
       </button>
     </>
   );
-  const positionLabel = texts.position(position + 1, series.length);
-  const hasProgress = position >= 0 && rules.hasLinks;
+  const hasTrack = position >= 0 && rules.hasLinks && !rules.isInTalk;
   return (
     <div
       className="labs-workspace"
@@ -123,9 +123,21 @@ export function RunningLevel(props: RunningLevelProps): ReactElement {
           </>
         }
         choices={phase === 'dial' ? <LevelDials dials={ending.dials} /> : undefined}
-        progress={
-          hasProgress && (
-            <ProgressBar count={series.length} current={position} label={positionLabel} />
+        track={
+          hasTrack && (
+            <>
+              <MarkRow
+                marks={series.map(({ id }) => ({ id, actor: 'user' as const }))}
+                current={position}
+                label={LEVELS_PAGE.title[context.lang]}
+                getKey={({ id }) => id}
+                getText={({ id }) =>
+                  texts.position(series.findIndex((level) => level.id === id) + 1, series.length)
+                }
+                onChoose={({ id }) => location.assign(`#/lab/${id}`)}
+              />
+              <span className="track-caption">{texts.position(position + 1, series.length)}</span>
+            </>
           )
         }
         {...{ aside, back, forward }}

@@ -10,7 +10,7 @@ import { requestActivityExit } from '../../../store/actions/activity';
 import { LEVELS_PAGE } from '../../../store/appLocation';
 import { findStopAfter, openStop } from '../../session/catalog/coursePath';
 import { findNextLevel } from '../../session/catalog/levelCourse';
-import type { FrameButton } from '../../tools/activity/FrameFooter';
+import type { FrameButton } from '../../tools/activity/ActivityBar';
 import { useIsReachedByPath } from '../labs/ContinueLink';
 import { useLevel } from './levelContext';
 import { useLevelTexts } from './levelTexts';
@@ -20,10 +20,15 @@ export function useBackButton({ back, rules }: LevelFlow): FrameButton {
   const page = usePageStore();
   const texts = useLevelTexts();
   const hasEarlierPart = useOrreryState(({ view }) => (view.talk?.index ?? 0) > 0);
-  if (back !== null) return { label: back.isUndo ? texts.undo : texts.back, onPress: back.go };
+  if (back !== null)
+    return {
+      label: back.isUndo ? texts.undo : texts.back,
+      onPress: back.go,
+      isWorded: back.isUndo,
+    };
   if (rules.isInTalk && hasEarlierPart)
     return ignoreStrayPress({ label: texts.back, onPress: () => requestActivityExit(page, -1) });
-  return { label: texts.undo, onPress() {}, isDisabled: true };
+  return { label: texts.undo, onPress() {}, isDisabled: true, isWorded: true };
 }
 
 export function useForwardButton(flow: LevelFlow): FrameButton {

@@ -31,7 +31,7 @@ import { findNextTrial } from '../../activities/lesson/trials';
 import { useLessonKeys } from '../../activities/lesson/useLessonKeys';
 import { browserClock } from '../../session/playback/drawingLoop';
 import { switchToLesson } from '../../session/playback/switchMode';
-import { FrameFooter } from '../../tools/activity/FrameFooter';
+import { ActivityBar } from '../../tools/activity/ActivityBar';
 import { sumMinutes } from '../talk/talkDraft';
 import { useClassTexts } from './classTexts';
 import type { Room } from './room';
@@ -314,21 +314,19 @@ function ExploreControls() {
   const { store, session } = useOrrery();
   const lessonLabels = lessonTexts[useOrreryState(({ view }) => view.lang)];
   const hasLesson = useOrreryState(({ run }) => run?.input.scenario.figure != null);
-  const isPlaying = useOrreryState(({ playback }) => playback.state === 'playing');
+  const toggle = useOrreryState(({ playback }) =>
+    playback.state === 'playing' ? 'pause' : 'play',
+  );
   return (
-    <FrameFooter
-      progress={<p>{labels.mirrorHint}</p>}
+    <ActivityBar
+      play={{ icon: toggle, label: lessonLabels[toggle], onPress: session.toggle }}
+      track={<p className="track-caption">{labels.mirrorHint}</p>}
       aside={
-        <>
-          {hasLesson && (
-            <button type="button" onClick={() => void switchToLesson(store, session)}>
-              {labels.toLesson}
-            </button>
-          )}
-          <button type="button" className="again" onClick={session.toggle}>
-            {isPlaying ? lessonLabels.pause : lessonLabels.play}
+        hasLesson && (
+          <button type="button" onClick={() => void switchToLesson(store, session)}>
+            {labels.toLesson}
           </button>
-        </>
+        )
       }
       back={{ label: lessonLabels.back, onPress: session.previousLessonStep }}
       forward={{ label: lessonLabels.next, onPress: session.nextLessonStep }}

@@ -5,7 +5,7 @@ import type { ReactElement } from 'react';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import type { RunningTalk } from '../../../protocols/talk';
 import { TALK_RULES } from '../../../store/activity';
-import { FrameFooter } from '../../tools/activity/FrameFooter';
+import { ActivityBar } from '../../tools/activity/ActivityBar';
 import { useActivity } from '../../tools/activity/useActivity';
 import { TalkScreen } from './TalkScreen';
 import { listChapters, TITLE_SLIDE } from './talkChapters';
@@ -45,7 +45,7 @@ export default function TitleSlide({ talk }: { readonly talk: RunningTalk }): Re
             <p>{texts.moreParts(chapters.length - listed.length)}</p>
           )}
         </section>
-        <FrameFooter
+        <ActivityBar
           forward={{ label: texts.begin, onPress: () => moveInTalk(orrery, 1), isPrimary: true }}
         />
       </main>

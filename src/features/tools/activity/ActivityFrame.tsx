@@ -1,6 +1,6 @@
 /**
  * The screen layout that lessons, levels, slides and guided labs share. From top to bottom: a
- * sentence, a picture, optional command output, answer options, and a footer with Back and Next.
+ * sentence, a picture, optional command output, answer options, and the bar.
  */
 
 import './activityFrame.css';
@@ -12,7 +12,7 @@ import { useSize } from '../../../hooks/useSize';
 import type { LayoutVariant } from '../../../scenario/format/panel';
 import type { Size } from '../../../scenario/format/size';
 import { MIN_LABEL_SIZES } from '../../../viz/labelSize';
-import { FrameFooter, type FrameFooterProps } from './FrameFooter';
+import { ActivityBar, type ActivityBarProps } from './ActivityBar';
 import { useFittedText } from './useFittedText';
 
 /** What a picture needs to know about its place in the frame. */
@@ -23,7 +23,7 @@ interface PictureSpace {
   readonly minLabelSize: number;
 }
 
-interface Props extends FrameFooterProps {
+interface Props extends ActivityBarProps {
   /** The text above the picture. Its box has a fixed height, so a long text gets a smaller font. */
   readonly sentence: ReactNode;
   /** The picture. A render function is called once the available space has been measured. */
@@ -34,7 +34,7 @@ interface Props extends FrameFooterProps {
   readonly choices?: ReactNode;
   /** On a phone, the choices are stacked in room for this many rows. With 1, they share a row. */
   readonly choiceRows?: number;
-  /** Replaces the footer, for an activity that renders a `FrameFooter` of its own. */
+  /** Replaces the footer, for an activity that renders a `ActivityBar` of its own. */
   readonly footer?: ReactNode;
   /** Another element is the page's main landmark, and takes the focus. */
   readonly isNested?: boolean;
@@ -91,7 +91,7 @@ export function ActivityFrame(props: Props): ReactElement {
           {choices}
         </div>
       )}
-      {props.footer ?? <FrameFooter {...props} />}
+      {props.footer ?? <ActivityBar {...props} />}
     </Root>
   );
 }

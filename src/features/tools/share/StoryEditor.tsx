@@ -1,12 +1,11 @@
 /** The story's title and sentences in the Share dialog. Each sentence can get a note or a question. */
 
-import '../story/story.css';
 import { type ReactElement, useId, useState } from 'react';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { countCharacters, STORY_LIMITS, type StoryNote } from '../../../protocols/link/story';
 import { setStoryNote, setStoryTitle } from '../../../store/actions/sharedStory';
 import { listValidNotes } from '../../../store/sharedStory';
-import { MarkShape } from '../story/MarkRow';
+import { MarkShape } from '../bar/MarkRow';
 import { getMarkKey } from '../story/storyMarks';
 import { findNoteMark, getNotePlace } from '../story/storyNotes';
 import type { WholeStory } from '../story/useWholeStory';

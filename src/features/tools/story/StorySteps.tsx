@@ -5,9 +5,9 @@ import { useStore } from 'zustand';
 import { Menu } from '../../../components/Menu';
 import { useOrreryState } from '../../../hooks/useOrrery';
 import { useWordingContext } from '../../../hooks/useWordingContext';
+import { MarkRow, MarkShape, type MarksProps } from '../bar/MarkRow';
 import { timelineTexts } from '../timeline/texts';
 import { describeMark } from './describeMark';
-import { MarkRow, MarkShape, type MarksProps } from './MarkRow';
 import type { Story } from './story';
 import { getMarkKey, type StoryMark } from './storyMarks';
 

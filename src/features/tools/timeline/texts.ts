@@ -8,7 +8,6 @@ export type QuestionState = 'ahead' | 'open' | 'answered' | 'skipped';
 const en = {
   timeline: 'Timeline',
   marks: 'Events',
-  transport: 'Playback',
   previous: 'Step back',
   play: 'Play',
   pause: 'Pause',
@@ -72,7 +71,6 @@ const en = {
 const ko: typeof en = {
   timeline: '타임라인',
   marks: '이벤트',
-  transport: '재생',
   previous: '한 단계 뒤로',
   play: '재생',
   pause: '일시 정지',

@@ -17,12 +17,13 @@ import { findTrial } from '../../../../store/lessonSteps';
 import { isInNewCase } from '../../../../store/linkedTrial';
 import { logError } from '../../../../store/logError';
 import { Notice } from '../../../session/notices/Notice';
+import type { ActivityBarProps } from '../../../tools/activity/ActivityBar';
 import { ActivityFrame } from '../../../tools/activity/ActivityFrame';
-import type { FrameFooterProps } from '../../../tools/activity/FrameFooter';
 import { usePoll } from '../../../tools/activity/poll';
-import { LessonBar } from '../LessonBar';
+import { LessonHeader } from '../LessonHeader';
 import { loadWhatIf } from '../lessonNavigation';
 import { lessonTexts } from '../lessonTexts';
+import { useLessonBar } from '../useLessonBar';
 import { useLessonKeys } from '../useLessonKeys';
 import { ControlBallot } from './ControlBallot';
 import { ControlRows } from './ControlRows';
@@ -44,7 +45,7 @@ export interface ExperimentProps {
   readonly aside?: ReactNode;
 }
 
-interface Props extends ExperimentProps, FrameFooterProps {
+interface Props extends ExperimentProps, ActivityBarProps {
   readonly film: TrialFilm;
   readonly results: ExperimentResults;
   readonly table?: SettingResults | undefined;
@@ -93,6 +94,7 @@ export function ExperimentFrame(props: Props): ReactElement {
   const notebookLabel = hasGoals ? experimentTexts[lang].allSettings : 'YAML';
   // A table that is behind its button would fill unseen.
   const invitesToTable = table?.showsAll && !isNewCase && film.verdict !== undefined;
+  const lessonBar = useLessonBar(film.status !== 'set' && film.status !== 'computing');
   useLessonKeys();
 
   function onControl(name: string, index: number): void {
@@ -140,10 +142,11 @@ export function ExperimentFrame(props: Props): ReactElement {
 
   return (
     <>
-      {!isEmbedded && <LessonBar />}
+      {!isEmbedded && <LessonHeader />}
       <Notice />
       <div ref={pageRef} className="experiment-page" lang={lang}>
         <ActivityFrame
+          {...lessonBar}
           {...footer}
           className="experiment"
           attributes={{

@@ -9,8 +9,8 @@ import { useOrrery, useOrreryState } from '../../../../hooks/useOrrery';
 import { showTrial } from '../../../../store/actions/navigation';
 import { findTrial } from '../../../../store/lessonSteps';
 import { getPlayedSetting, isInNewCase } from '../../../../store/linkedTrial';
+import type { FrameButton } from '../../../tools/activity/ActivityBar';
 import { findVotedControl, isLeadingClass } from '../../../tools/activity/controlVote';
-import type { FrameButton } from '../../../tools/activity/FrameFooter';
 import { LessonContext, useLessonContext } from '../lessonContext';
 import { recordNewCaseOutcome } from '../lessonMisses';
 import { lessonTexts } from '../lessonTexts';
@@ -143,7 +143,7 @@ export function ExperimentStep({
         onPress: () => showTrial(store, closing),
         isPrimary: true,
       };
-    if (isDone) {
+    if (isDone || solved) {
       const attributes = { 'data-leaves': true };
       return {
         label: labels.next,
@@ -159,7 +159,8 @@ export function ExperimentStep({
     if (verdict && (trial.phase === 'show' || (isPresenter && trial.isVoted)))
       return { label: labels.showRight, onPress: playShowMe, isPrimary: true };
     if (verdict && isPresenter) return { label: labels.showMe, onPress: next };
-    // Highlight Run, but not Run again: after a failed result, the student should change a control.
+    // Show me is not highlighted: after a failed result, the student should change a control.
+    if (verdict) return { label: labels.showMe, onPress: playShowMe };
     return {
       label: status === 'set' ? labels.run : labels.runAgain,
       onPress: run,
@@ -167,9 +168,9 @@ export function ExperimentStep({
     };
   }
 
-  function getSecondaryButton(): FrameButton {
+  function getSecondaryButton(): FrameButton | null {
     if (isVoting && showMe) return { label: labels.run, onPress: run };
-    if (isDone) return { label: labels.replay, onPress: run };
+    if (isDone) return null;
     if (isNewCase && experiment.rule)
       return { label: labels.showRule, onPress: () => showTrial(store, toRuleTrial(trial)) };
     if (isLastStep || (status !== 'failed' && !win && !isNewCase))
@@ -192,15 +193,13 @@ export function ExperimentStep({
         attributes,
         isDisabled: trial.step === 0 && !talk?.index,
       };
-    return { label: isVoting ? labels.previousVote : labels.voteAgain, onPress, attributes };
+    const label = isVoting ? labels.previousVote : labels.voteAgain;
+    return { label, onPress, attributes, isWorded: true };
   }
 
-  const secondaryButton = getSecondaryButton();
-  const stepTrack = (
-    <LessonContext value={lesson}>
-      <StepTrack />
-    </LessonContext>
-  );
+  const forwardButton = getForwardButton();
+  const offer = getSecondaryButton();
+  const secondaryButton = offer?.label === forwardButton.label ? null : offer;
   return (
     <LessonContext
       value={{
@@ -214,23 +213,28 @@ export function ExperimentStep({
         film={film}
         results={results}
         table={experiment.goals.length > 0 ? table : undefined}
-        progress={stepTrack}
+        track={
+          <LessonContext value={lesson}>
+            <StepTrack />
+          </LessonContext>
+        }
         aside={
           <>
-            {talk && stepTrack}
             {aside}
-            <button
-              type="button"
-              className="experiment-offer"
-              onClick={secondaryButton.onPress}
-              {...secondaryButton.attributes}
-            >
-              {secondaryButton.label}
-            </button>
+            {secondaryButton && (
+              <button
+                type="button"
+                className="experiment-offer"
+                onClick={secondaryButton.onPress}
+                {...secondaryButton.attributes}
+              >
+                {secondaryButton.label}
+              </button>
+            )}
           </>
         }
         back={getBackButton()}
-        forward={getForwardButton()}
+        forward={forwardButton}
       />
     </LessonContext>
   );

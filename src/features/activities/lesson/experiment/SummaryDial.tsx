@@ -67,7 +67,7 @@ export function SummaryDial({ experiment, trial }: ExperimentProps): ReactElemen
         film={film}
         results={results}
         isDial
-        back={{ label: labels.backToSummary, onPress: close }}
+        back={{ label: labels.backToSummary, onPress: close, isWorded: true }}
         forward={isEmbedded ? null : { label: nextLabel, onPress: leave, isPrimary: true }}
       />
     </LessonContext>

@@ -54,19 +54,12 @@ export function VariedExperiment({ experiment, trial, free, aside }: Props): Rea
       <ExperimentFrame
         experiment={shown}
         {...{ trial, film, results, free }}
-        progress={
+        track={
           <LessonContext value={lesson}>
             <StepTrack />
           </LessonContext>
         }
-        aside={
-          <>
-            {aside}
-            <button type="button" className="experiment-offer" onClick={replay}>
-              {labels.replay}
-            </button>
-          </>
-        }
+        aside={aside}
         back={{
           label: labels.back,
           onPress: lessonNavigation.back,

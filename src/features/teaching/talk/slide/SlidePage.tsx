@@ -131,6 +131,7 @@ export default function SlidePage({ id, slide, path }: Props): ReactElement {
         aside={commandsButton}
         back={{
           label: phase === 'detour' ? texts.undo : texts.back,
+          isWorded: phase === 'detour',
           isDisabled: isAtStart(screen) && (talk?.index ?? 0) === 0,
           onPress: () => void move(-1),
         }}

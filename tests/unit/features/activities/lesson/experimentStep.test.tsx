@@ -25,7 +25,9 @@ const RULE = 'The rule: Only the request must fit.';
 
 /** The sentence, each goal's state, and the forward button. */
 function readScreen(): string[] {
-  const parts = document.querySelectorAll('.step-text p, .experiment-goals li, .steps .next');
+  const parts = document.querySelectorAll(
+    '.step-text p, .experiment-goals li, [data-frame=forward]',
+  );
   return [...parts].map((part) => part.getAttribute('data-state') ?? part.textContent.trim());
 }
 
@@ -34,7 +36,7 @@ test('a change takes the outcome away at once, the tries stay, and the rule foll
   expect(readScreen()).toEqual([QUESTION, 'open', 'open', 'Run']);
   await press('Run');
   await waitForStatus('judged');
-  expect(readScreen()).toEqual(['Only 2 CPUs are free.', 'met', 'missed', 'Run again']);
+  expect(readScreen()).toEqual(['Only 2 CPUs are free.', 'met', 'missed', 'Show me']);
   expect(listTexts('.experiment-goals + [role=status]')).toEqual([
     'web is stored: met. web has a node: not met.',
   ]);
@@ -63,7 +65,7 @@ test('a change takes the outcome away at once, the tries stay, and the rule foll
 test('votes stand on their control, a tie is announced, and the buttons name the presses', async () => {
   const { store, find, listTexts } = await renderExperiment('s=try-it');
   await act(async () => changeView(store, { classroom: 'joined' }));
-  expect(listTexts('.steps .btn')).toEqual(['Back', 'Show me']);
+  expect(listTexts('[data-frame=back], [data-frame=forward]')).toEqual(['Back', 'Show me']);
   const counts = Object.fromEntries(
     [0, 1].map((option) => [JSON.stringify({ kind: 'choice', option }), 4]),
   );
@@ -73,7 +75,10 @@ test('votes stand on their control, a tie is announced, and the buttons name the
   );
   expect(find('[data-hint]').getAttribute('data-hint')).toBe('A tie. The next press takes “1”.');
   await press('Next vote');
-  expect(listTexts('.steps .btn')).toEqual(['Previous vote', 'Run this choice']);
+  expect(listTexts('[data-frame=back], [data-frame=forward]')).toEqual([
+    'Previous vote',
+    'Run this choice',
+  ]);
 });
 
 test('an outcome is not told while its run plays', async () => {
@@ -196,7 +201,7 @@ test.each([
     Object.assign(document.lesson[1].experiment.moments.bound.when, mistake);
   const page = await renderExperiment('s=try-it', { lang }, {}, misspell);
   await page.operate('request/0');
-  await page.click('.steps .next');
+  await page.click('[data-frame=forward]');
   await page.waitForStatus('failed');
   expect(page.listTexts('.step-text p')).toEqual([expect.stringContaining(words)]);
 });

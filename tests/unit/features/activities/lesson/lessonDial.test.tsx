@@ -82,7 +82,10 @@ test('an embedded dial has no header or landmark, and never leaves its lesson', 
     {},
     { containerRef: { current: document.body } },
   );
-  expect(listTexts('header, #stage, .steps button')).toEqual(['Back to the summary']);
+  expect(listTexts('header, #stage, .frame-footer button')).toEqual([
+    'Back to the summary',
+    'Play again',
+  ]);
   expect(listTexts('main')).toEqual([]);
   await pressKey('PageDown');
   expect(getPlace()).toBe('summary');

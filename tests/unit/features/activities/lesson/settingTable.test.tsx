@@ -74,7 +74,7 @@ describe('the table of settings', () => {
 
     await click('[data-won="false"]:not([data-try])');
     await waitForStatus('judged');
-    expect(find('.steps .next').textContent).toContain('Try a new case');
+    expect(find('[data-frame=forward]').textContent).toContain('Try a new case');
     await press('Next');
     await waitUntil(() => expect(readSentence()).toBe('The node is still empty.'));
     await pressKey('PageDown');

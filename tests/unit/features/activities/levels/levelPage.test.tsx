@@ -140,7 +140,7 @@ async function showLevel({ view = {}, linkedMoves, fingerprint, ...props }: Opti
     openDetails,
     waitForMoves,
     press: async (label: string) => (await find('button', label)).click(),
-    listButtons: () => listTexts('.frame-footer button'),
+    listButtons: () => listTexts('.frame-footer button:not([role=radio])'),
   };
 }
 
@@ -149,10 +149,10 @@ const poll = <T,>(read: () => T) => expect.poll(read, WAIT_OPTIONS);
 describe('in practice', () => {
   test('a level starts at its first decision, with its goals and its place in the course', async () => {
     const { listTexts, listButtons, find, openDetails } = await showLevel();
-    expect(listTexts('h1, .progress-bar span')).toEqual(['Elect a leader', 'Level 1 of 4']);
+    expect(listTexts('h1, .track-caption')).toEqual(['Elect a leader', 'Level 1 of 4']);
     expect(listTexts('main .level-sentence')[0]).toMatch(/wants your vote .* 2/);
     expect(listTexts('[data-frame=sentence] [data-goal]')).toHaveLength(3);
-    expect(listButtons()).toEqual(['Hint', 'Details', 'Undo', 'Show me']);
+    expect(listButtons()).toEqual(['Undo', 'Hint', 'Details', 'Show me']);
     await find('button:disabled', 'Undo');
     await openDetails();
     expect(listTexts('dialog p')[0]).toMatch(/^You are one of three etcd members/);
@@ -311,10 +311,10 @@ describe('in practice', () => {
 });
 
 test.each([
-  ['exam', ['Details', 'Undo', 'Your move'], []],
-  ['assignment', ['Hint', 'Details', 'Undo', 'Your move'], []],
-  ['preview', ['Hint', 'Details', 'Undo', 'Show me'], [GIVE_UP, 'Open the cluster']],
-  ['talk', ['Hint', 'Details', 'Undo', 'Show me'], [GIVE_UP, 'Open the cluster']],
+  ['exam', ['Undo', 'Details', 'Your move'], []],
+  ['assignment', ['Undo', 'Hint', 'Details', 'Your move'], []],
+  ['preview', ['Undo', 'Hint', 'Details', 'Show me'], [GIVE_UP, 'Open the cluster']],
+  ['talk', ['Undo', 'Hint', 'Details', 'Show me'], [GIVE_UP, 'Open the cluster']],
 ] as const)('the mode %s offers %j, and after a loss %j', async (mode, buttons, extras) => {
   const { play, listButtons, listTexts, openDetails } = await showLevel({ mode });
   expect(listButtons()).toEqual(buttons);

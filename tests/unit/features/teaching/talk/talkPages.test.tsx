@@ -103,9 +103,14 @@ describe("a slide's frame", () => {
   ])('at part %i, the chapters are %j', async (index, states, title) => {
     const talk = { ...TALK, parts: [slide('shop'), LAB, slide('build'), ENDING], index };
     const { container, listTexts } = await renderPage(frame, { talk });
-    const segments = [...container.querySelectorAll<HTMLElement>('.progress-bar li')];
-    expect(segments.map(({ dataset }) => dataset.state)).toEqual(states);
-    expect(listTexts('h1, .progress-bar span')).toEqual(['Week 1', title]);
+    const getState = (mark: Element) =>
+      mark.matches('[aria-checked=true]')
+        ? 'now'
+        : mark.querySelector('[data-ahead]')
+          ? 'later'
+          : 'done';
+    expect([...container.querySelectorAll('.story-marks button')].map(getState)).toEqual(states);
+    expect(listTexts('h1, .track-caption')).toEqual(['Week 1', title]);
     expect(document.activeElement?.id).toBe('stage');
   });
 

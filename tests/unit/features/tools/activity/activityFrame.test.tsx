@@ -4,7 +4,6 @@ import { act } from 'react';
 import { expect, test, vi } from 'vitest';
 import { ActivityFrame } from '../../../../../src/features/tools/activity/ActivityFrame';
 import { ChapterBarContext } from '../../../../../src/features/tools/activity/chapterBarContext';
-import { ProgressBar } from '../../../../../src/features/tools/activity/ProgressBar';
 import type { RunningTalk } from '../../../../../src/protocols/talk';
 import { changeView } from '../../../../../src/store/store';
 import { partial } from '../../../../support/partial';
@@ -25,24 +24,20 @@ test('choices that go away keep their room, and leave the focus to the picture',
   expect(listTexts('[data-frame="choices"]')).toEqual([]);
 });
 
-test("a talk's chapters replace the progress, and a follower has no footer", async () => {
+test("a talk's chapters come before the steps, and a follower has no footer", async () => {
   const onPress = vi.fn();
   const { listTexts, click, store } = renderAlone(
-    <ChapterBarContext value={() => 'chapters'}>
-      <ActivityFrame
-        sentence="Look."
-        progress={<ProgressBar count={4} current={1} />}
-        forward={{ label: 'Next', onPress }}
-      >
+    <ChapterBarContext value={() => 'chapters, '}>
+      <ActivityFrame sentence="Look." track="2 of 4" forward={{ label: 'Next', onPress }}>
         picture
       </ActivityFrame>
     </ChapterBarContext>,
   );
-  expect(listTexts('[data-state="later"]')).toHaveLength(2);
+  expect(listTexts('[data-frame="progress"]')).toEqual(['2 of 4']);
   await click('[data-frame="forward"]');
   expect(onPress).toHaveBeenCalledOnce();
   act(() => changeView(store, { talk: partial<RunningTalk>({ index: 0, parts: [] }) }));
-  expect(listTexts('[data-frame="progress"]')).toEqual(['chapters']);
+  expect(listTexts('[data-frame="progress"]')).toEqual(['chapters, 2 of 4']);
   act(() => changeView(store, { isLed: true }));
   expect(listTexts('footer')).toEqual([]);
 });

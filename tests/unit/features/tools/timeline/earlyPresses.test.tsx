@@ -3,7 +3,7 @@
 import { act } from 'react';
 import { expect, test, vi } from 'vitest';
 import { StageBar } from '../../../../../src/features/stage/StageBar';
-import { StoryBar } from '../../../../../src/features/tools/story/StoryBar';
+import { RunButtons } from '../../../../../src/features/tools/story/RunButtons';
 import { RunScrubber } from '../../../../../src/features/tools/timeline/RunScrubber';
 import { renderAlone } from '../../../../support/renderAlone';
 import { openApp } from '../../../../support/testApp';
@@ -39,7 +39,7 @@ test('Previous takes back a Next that has not left the start yet', async () => {
   // The link's moment lies after the events of time zero.
   app.session.pauseAndSeek({ eventCount: 0 });
   await app.session.waitUntilSettled();
-  const { container } = renderAlone(<StoryBar />, app);
+  const { container } = renderAlone(<RunButtons />, app);
   expect(container.querySelector('.is-previous')?.getAttribute('aria-disabled')).toBe('true');
   const seek = vi.spyOn(app.session, 'pauseAndSeek');
   await act(() => {

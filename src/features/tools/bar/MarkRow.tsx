@@ -1,18 +1,20 @@
 /**
- * The marks of a story or of a lesson's steps in one row, which scrolls to the current one. It is
+ * The marks of a story, or of an activity's steps, in one row, which scrolls to the current one. It is
  * one Tab stop.
  */
 
-import './story.css';
+import './bar.css';
 import { type Key, type KeyboardEvent, type ReactElement, useEffect } from 'react';
+import type { ActorTone } from '../../../explain/wording/describeActor';
 import { getArrowDirection } from '../../../hooks/arrowNavigation';
 import { useSize } from '../../../hooks/useSize';
-import type { StoryMark } from './storyMarks';
 
 /** The marks drawn on each side of the current one. A lab can have thousands. */
 const MAX_NEIGHBORS = 80;
-/** No mark takes more pixels than this in story.css. */
+/** No mark takes more pixels than this in bar.css. */
 const MAX_MARK_WIDTH = 48;
+
+type Actor = ActorTone | 'user';
 
 export interface MarksProps<Mark> {
   readonly marks: readonly Mark[];
@@ -23,7 +25,7 @@ export interface MarksProps<Mark> {
   onChoose(mark: Mark): void;
 }
 
-export function MarkRow<Mark extends Pick<StoryMark, 'actor'>>(
+export function MarkRow<Mark extends { readonly actor: Actor }>(
   props: MarksProps<Mark>,
 ): ReactElement {
   const { marks, current, label, getKey, getText, onChoose } = props;
@@ -31,6 +33,8 @@ export function MarkRow<Mark extends Pick<StoryMark, 'actor'>>(
   const isCrowded = size !== null && marks.length * MAX_MARK_WIDTH > size.width;
   // biome-ignore lint/correctness/useExhaustiveDependencies: each of these moves the current mark
   useEffect(() => revealCurrent(row.current, isCrowded), [row, size, current, marks.length]);
+  // After the last mark, that one stays the Tab stop.
+  const tabStop = Math.max(0, Math.min(current, marks.length - 1));
   const first = Math.max(0, current - MAX_NEIGHBORS);
   return (
     <div ref={row} className="story-marks" role="radiogroup" aria-label={label}>
@@ -46,7 +50,7 @@ export function MarkRow<Mark extends Pick<StoryMark, 'actor'>>(
             aria-posinset={index + 1}
             aria-setsize={marks.length}
             title={getText(mark)}
-            tabIndex={index === Math.max(0, current) ? 0 : -1}
+            tabIndex={index === tabStop ? 0 : -1}
             // A clicked mark does not take the focus, so that Space plays from there.
             onMouseDown={(event) => event.preventDefault()}
             onClick={() => onChoose(mark)}
@@ -61,7 +65,7 @@ export function MarkRow<Mark extends Pick<StoryMark, 'actor'>>(
 }
 
 interface ShapeProps {
-  readonly actor: StoryMark['actor'];
+  readonly actor: Actor;
   readonly isAhead: boolean;
 }
 

@@ -11,17 +11,13 @@ import {
 import { getComparisonLimit } from '../../../store/comparison';
 import { isPlaying } from '../../../store/playback';
 import { getQuestionHorizon, type State } from '../../../store/store';
+import { PlaybackButton } from '../bar/Bar';
 import { timelineTexts } from '../timeline/texts';
 
-const ICONS = {
-  previous: 'M10 3 5 8l5 5',
-  play: 'M4.5 3v10L13 8z',
-  pause: 'M4 3h2v10H4zM10 3h2v10h-2z',
-  next: 'm6 3 5 5-5 5',
-};
+type ButtonName = 'previous' | 'play' | 'pause' | 'next';
 
 /** Previous, play or pause, and next. A disabled one stays focusable, so the keyboard keeps its place. */
-export function PlaybackButtons(): ReactElement {
+export function RunButtons(): ReactElement {
   const { session, labRules } = useOrrery();
   const texts = timelineTexts[useOrreryState(({ view }) => view.lang)];
   const toggle = useOrreryState(({ playback }) => (isPlaying(playback) ? 'pause' : 'play'));
@@ -30,33 +26,27 @@ export function PlaybackButtons(): ReactElement {
   const isAtQuestion = useOrreryState(
     (state) => state.instant.at >= (getQuestionHorizon(state) ?? Number.POSITIVE_INFINITY),
   );
-  function press(name: keyof typeof ICONS, hasAlt: boolean): void {
+  function press(name: ButtonName, hasAlt: boolean): void {
     if (name === 'play' || name === 'pause') session[name]();
     // Alt steps through every event, as it does with the arrow keys.
     else session.pauseAndSeek(hasAlt ? `${name}Raw` : name);
   }
-  const renderButton = (name: keyof typeof ICONS, isDisabled: boolean, label = texts[name]) => (
-    <button
-      type="button"
-      className={`btn is-${name} ${name === toggle ? 'primary' : ''}`}
-      aria-label={label}
-      title={label}
+  const renderButton = (name: ButtonName, isDisabled: boolean, label = texts[name]) => (
+    <PlaybackButton
+      icon={name}
+      text={texts[name]}
+      label={label}
       aria-disabled={isDisabled}
       // The position on screen is outdated while a command is under way.
       onClick={({ altKey }) => (!isDisabled || session.isBusy()) && press(name, altKey)}
-    >
-      <svg className="line-icon" viewBox="0 0 16 16" aria-hidden="true">
-        <path d={ICONS[name]} />
-      </svg>
-      {name === toggle && <span>{texts[name]}</span>}
-    </button>
+    />
   );
   return (
-    <fieldset className="story-buttons" aria-label={texts.transport}>
+    <>
       {renderButton('previous', isFirst)}
       {renderButton(toggle, isAtQuestion, isAtQuestion ? texts.answerFirst : texts[toggle])}
       {renderButton('next', isLast || isAtQuestion)}
-    </fieldset>
+    </>
   );
 }
 
