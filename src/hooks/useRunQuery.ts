@@ -5,6 +5,7 @@ import type { State } from '../store/store';
 import type { Queries, QueryName } from '../worker/protocol/types';
 import type { AsyncResult } from './useAsync';
 import { useOrrery, useOrreryState } from './useOrrery';
+import { useThrottledState } from './useThrottledState';
 
 export interface RunQueryOptions {
   /**
@@ -150,11 +151,14 @@ function isRunInWorker({ runId, playback }: State): boolean {
 function useQuestion<Q extends QueryName>(
   name: Q,
   request: Queries[Q]['request'] | null,
-  { position: selectPosition = getEventCount, ignoresActions }: RunQueryOptions,
+  { position: selectPosition = getEventCount, ignoresActions, intervalMs = 0 }: RunQueryOptions,
 ): Question<Q> | null {
   const scenario = useOrreryState(({ run }) => ignoresActions && run?.input.scenario);
   const id = useOrreryState(({ run, runId }) => (ignoresActions ? run?.input.seed : runId));
-  const position = useOrreryState((state) => (request === null ? null : selectPosition?.(state)));
+  const position = useThrottledState(
+    (state) => (request === null ? null : selectPosition?.(state)),
+    intervalMs,
+  );
   const question = request === null ? null : { run: [scenario, id], name, request, position };
   const last = useRef(question);
   if (!isSameJson(last.current, question)) last.current = question;

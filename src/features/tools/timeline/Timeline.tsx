@@ -5,6 +5,7 @@ import type { CSSProperties, ReactElement } from 'react';
 import { lazyComponent } from '../../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { useSize } from '../../../hooks/useSize';
+import { READABLE_MS, useThrottledState } from '../../../hooks/useThrottledState';
 import { showsCharts } from '../../../store/panelSelectors';
 import type { State } from '../../../store/store';
 import { findBreakHitAt } from '../../../store/timelineMarks';
@@ -75,7 +76,7 @@ function formatClock(micros: number): string {
  * slower than requested.
  */
 export function Clock(): ReactElement {
-  const { at, eventCount } = useOrreryState(({ instant }) => instant);
+  const { at, eventCount } = useThrottledState(({ instant }) => instant, READABLE_MS);
   const time = formatClock(at);
   const remark = useOrreryState(({ marks, instant, playback, view, steps }) => {
     if (playback.state !== 'playing') return findBreakHitAt(marks, instant.at)?.label;
