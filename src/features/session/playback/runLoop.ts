@@ -72,6 +72,8 @@ export function createRunLoop(deps: RunLoopDeps): RunLoop {
   let seenUntil = 0;
   let hasStoppedWaiting = false;
   let showsStoredPicture = false;
+  /** The signal of the playback whose next frame is on its way. */
+  let awaitedFrame: AbortSignal | null = null;
 
   function createListener({ input }: RequestedRun): PlayerListener {
     const own: PlayerListener = {
@@ -130,14 +132,26 @@ export function createRunLoop(deps: RunLoopDeps): RunLoop {
   }
 
   async function advance(move: CursorMove, signal: AbortSignal): Promise<void> {
-    actor.send({ type: 'ADVANCE' });
+    awaitedFrame = signal;
     try {
       const limit = getQuestionHorizon(store.getState()) ?? undefined;
       pacer.showFrame(await fetchFrame(move, limit, signal));
     } catch (error) {
       if (!signal.aborted) showPlayerFailure(store, error);
     }
-    if (!signal.aborted) actor.send({ type: 'ADVANCED' });
+    if (signal.aborted) return;
+    awaitedFrame = null;
+    if (shouldStopClock()) actor.send({ type: 'CHANGE' });
+    else deps.onProgress();
+  }
+
+  function isAdvancing(): boolean {
+    return awaitedFrame?.aborted === false;
+  }
+
+  function shouldStopClock(): boolean {
+    const { target, playing } = getRequest();
+    return !isAdvancing() && (target !== null || playing === null);
   }
 
   function startClock(): () => void {
@@ -175,11 +189,11 @@ export function createRunLoop(deps: RunLoopDeps): RunLoop {
       seek,
       preview: async (signal) => showFrame(store, await fetchFrame('computed', undefined, signal)),
       startClock,
+      shouldStopClock,
       replacePlayer,
       showFailure: (error) => showPlayerFailure(store, error),
     }),
   );
-  const isAdvancing = (): boolean => actor.getSnapshot().matches({ playing: 'advancing' });
   const isReady = () => isFulfilled(getRequest()) && !actor.getSnapshot().hasTag('moving');
 
   // The store's own `before` skips a state when a subscriber makes another update.

@@ -14,9 +14,7 @@ type RunEvent =
   /** The rest of the request has changed, or more of the run has been computed. */
   | { readonly type: 'CHANGE' }
   /** The page wants to see how far a run has got on its way to the target. */
-  | { readonly type: 'PREVIEW' }
-  /** The clock has asked for the next frame of playback, or has shown it. */
-  | { readonly type: 'ADVANCE' | 'ADVANCED' };
+  | { readonly type: 'PREVIEW' };
 
 /** Each asynchronous job shows its result in the store, unless its signal has aborted. */
 export interface RunWork {
@@ -28,10 +26,12 @@ export interface RunWork {
   seek(signal: AbortSignal): Promise<void>;
   preview(signal: AbortSignal): Promise<void>;
   /**
-   * Returns a function that stops the clock. The clock fetches its frames itself, because an actor
+   * Returns a function that stops the clock. The clock fetches its frames itself, because a state
    * for each would slow playback.
    */
   startClock(): () => void;
+  /** A seek or a pause is requested, and the clock waits for no frame. */
+  shouldStopClock(): boolean;
   replacePlayer(): void;
   showFailure(error: unknown): void;
 }
@@ -50,11 +50,7 @@ export function createRunMachine(work: RunWork) {
       canSeek: () => work.getRequest().target !== null && work.isTargetComputed(),
       wantsSeek: () => work.getRequest().target !== null,
       wantsPlay: () => work.getRequest().playing !== null,
-      // A seek or a pause is requested.
-      wantsMoreThanPlay() {
-        const { target, playing } = work.getRequest();
-        return target !== null || playing === null;
-      },
+      shouldStopClock: () => work.shouldStopClock(),
     },
     actors: {
       open: createJob(work.open),
@@ -74,7 +70,6 @@ export function createRunMachine(work: RunWork) {
       closed: {},
       opening: { tags: 'moving', invoke: { src: 'open', onDone: 'deciding' } },
       deciding: {
-        id: 'deciding',
         always: [
           { guard: 'canSeek', target: 'seeking' },
           { guard: 'wantsSeek', target: 'computing' },
@@ -90,23 +85,7 @@ export function createRunMachine(work: RunWork) {
       seeking: { tags: 'moving', invoke: { src: 'seek', onDone: 'deciding' } },
       playing: {
         invoke: { src: 'clock' },
-        initial: 'waiting',
-        states: {
-          waiting: {
-            on: {
-              CHANGE: { guard: 'wantsMoreThanPlay', target: '#deciding' },
-              ADVANCE: 'advancing',
-            },
-          },
-          advancing: {
-            on: {
-              ADVANCED: [
-                { guard: 'wantsMoreThanPlay', target: '#deciding' },
-                { target: 'waiting' },
-              ],
-            },
-          },
-        },
+        on: { CHANGE: { guard: 'shouldStopClock', target: 'deciding' } },
       },
       broken: { on: { OPEN: 'recovering' } },
       recovering: { entry: 'replacePlayer', always: 'opening' },
