@@ -18,7 +18,7 @@ import { isEqual } from '../../viz/equality';
 import { areasOverlap } from '../../viz/geometry';
 import { highlightMarks, type Mark } from '../../viz/marks';
 import type { HandleListener } from '../../viz/useHandles';
-import { listBusyComponents } from './cardWork';
+import { listBusyComponents, omitPassingWork } from './cardWork';
 import { useFoldedList } from './folding/useFoldedList';
 import { layoutMap, listMapParts, type MapLayout } from './layoutMap';
 import { layoutAllUsers, layoutMotion, listTravelingPods } from './layoutMotion';
@@ -118,8 +118,12 @@ export function LiveMap(props: LiveMapProps) {
   });
   const followsClock = rate > 0 && !isUnfolding({ steps });
   const traveling = followsClock || caption ? listTravelingPods(model, clock) : [];
-  const input = useEqualValue<Parameters<typeof layoutMap>>([
+  const stillModel = useEqualValue<MapModel>(
     { ...model, messages: [], latestRequests: [], userRequests: {} },
+    showsFacts && followsClock && !showsMessages ? omitPassingWork : undefined,
+  );
+  const input = useEqualValue<Parameters<typeof layoutMap>>([
+    stillModel,
     canvas,
     {
       lang,
@@ -215,9 +219,9 @@ function useAwaitedServices(): string[] {
   );
 }
 
-/** Keeps the identity of a value for as long as its content stays the same. */
-function useEqualValue<T>(value: T): T {
+/** Keeps a value for as long as its content, or the part that `pick` returns, stays the same. */
+function useEqualValue<T>(value: T, pick: (whole: T) => T = (whole) => whole): T {
   const last = useRef(value);
-  if (!isEqual(last.current, value)) last.current = value;
+  if (!isEqual(pick(last.current), pick(value))) last.current = value;
   return last.current;
 }

@@ -52,3 +52,24 @@ export function listBusyComponents(model: MapModel): MapComponent[] {
 export function findWorkInProgress({ apiserver }: MapModel): CardWork | null {
   return apiserver.writes.length > 0 ? { components: ['apiserver'] } : null;
 }
+
+/**
+ * Leaves out what changes with every request. At full speed, only a card's accessible name has it,
+ * which is no reason to lay out the map again.
+ */
+export function omitPassingWork(model: MapModel): MapModel {
+  const { apiserver, etcd, scheduler } = model;
+  const members = etcd.instances.map((member) => ({ ...member, commitIndex: 0 }));
+  return {
+    ...model,
+    apiserver: { ...apiserver, writes: [], revision: 0 },
+    etcd: {
+      ...etcd,
+      instances: members,
+      active: members.find(({ id }) => id === etcd.active?.id) ?? null,
+      uncommitted: null,
+    },
+    scheduler: { ...scheduler, cycle: null, bindings: [], boundAt: {} },
+    'controller-manager': { ...model['controller-manager'], controllers: [] },
+  };
+}

@@ -27,6 +27,11 @@ const EDGE_BUTTONS = { inset: 38, pitch: 22 };
 /** A smaller node has no room for a power button. Its card in the inspector has one. */
 const MIN_NODE_SIZE = { width: 84, height: 24 };
 
+/** All that a power button reads of the map. */
+export interface PowerContext extends Pick<MapContext, 'texts'> {
+  readonly model: Pick<MapContext['model'], 'isBeforeStart'>;
+}
+
 /** What a button acts on: its name in actions, its display name, and its drawing layer. */
 interface Subject {
   readonly target: string;
@@ -50,7 +55,7 @@ function measureTextEnd({ texts = [] }: Mark, height: number): number {
  * so that the button keeps its ID while its subject changes.
  */
 function createPowerHandle(
-  context: MapContext,
+  context: PowerContext,
   subject: Subject,
   isOff: boolean,
   box: Mark,
@@ -68,7 +73,7 @@ function createPowerHandle(
   return createRoundHandle(kind, item, center, SIZES.power);
 }
 
-export function layoutNodePower(context: MapContext, node: MapNode, box: Mark): Mark[] {
+export function layoutNodePower(context: PowerContext, node: MapNode, box: Mark): Mark[] {
   const { id, name, kubelet } = node;
   const isSmall = box.width < MIN_NODE_SIZE.width || box.height < MIN_NODE_SIZE.height;
   if (isSmall || kubelet === 'notStarted' || !id.startsWith('kubelet/')) return [];

@@ -6,7 +6,6 @@
 
 import { group } from 'd3-array';
 import type { Lang } from '../../i18n/text';
-import { memoizeByValue } from '../../viz/equality';
 import { type Area, area, type Point } from '../../viz/geometry';
 import { createPodMark, measurePod, type PodItem, type PodState } from '../../viz/kit/pod';
 import type { Mark } from '../../viz/marks';
@@ -15,7 +14,6 @@ import { createFoldMark, FOLD_PREFIX, measureFold, splitByRank } from './folding
 import { foldTexts } from './folding/foldTexts';
 import { shortenName } from './folding/shortenName';
 import { DELETE_SPACE, POD_GAP } from './layoutPods';
-import type { MapContext } from './mapContext';
 import type { MapModel } from './mapModel';
 import { mapTexts } from './mapTexts';
 
@@ -40,7 +38,7 @@ interface Apps {
 }
 
 /** All that the pods' layout reads of the map. */
-interface PodsContext {
+export interface PodsContext {
   readonly apps: Apps;
   readonly lang: Lang;
 }
@@ -72,7 +70,7 @@ const FOLD_RANKS: Readonly<Record<PodState, number>> = {
 
 const appsCache = new WeakMap<MapModel, Apps>();
 
-function listApps(model: MapModel): Apps {
+export function listApps(model: MapModel): Apps {
   const cached = appsCache.get(model);
   if (cached !== undefined) return cached;
   const getNames = (pods: readonly PodItem[]) => [...new Set(pods.map(({ workload }) => workload))];
@@ -102,24 +100,11 @@ export function hasPodProblem({ state }: PodItem): boolean {
  * with its top right corner at `spareCorner`.
  */
 export function layoutNamedPods(
-  { model, lang }: MapContext,
+  context: PodsContext,
   owner: string,
   pods: readonly Pod[],
   bounds: Area,
   spareCorner?: Point,
-): readonly Mark[] {
-  return fitKnownPods(owner, pods, bounds, spareCorner, { apps: listApps(model), lang });
-}
-
-/** From one frame to the next, the pods of most nodes stay the same. */
-const fitKnownPods = memoizeByValue(fitPods);
-
-function fitPods(
-  owner: string,
-  pods: readonly Pod[],
-  bounds: Area,
-  spareCorner: Point | undefined,
-  context: PodsContext,
 ): Mark[] {
   const texts = mapTexts[context.lang];
   const serves = (pod: Pod) => Number(context.apps.serving.includes(pod.workload));

@@ -1,5 +1,6 @@
 /** One node of the map: its name, its pods, and one tag that says what is wrong with it. */
 
+import { memoizeByValue } from '../../viz/equality';
 import { type Area, area, areasOverlap, clamp, getLowestEdge } from '../../viz/geometry';
 import { createIcon } from '../../viz/kit/icons';
 import { createHalo, createKitMark } from '../../viz/kit/kitMark';
@@ -8,12 +9,26 @@ import { createBarParts, createNodeMark, type NodeItem } from '../../viz/kit/nod
 import { createTagMark, measureTag, type TagItem } from '../../viz/kit/tag';
 import { assignLayer, type Mark, markText } from '../../viz/marks';
 import { measureText } from '../../viz/text';
-import { layoutNodePower } from './layoutHandles';
-import { layoutNamedPods } from './layoutNamedPods';
+import { layoutNodePower, type PowerContext } from './layoutHandles';
+import { layoutNamedPods, listApps, type PodsContext } from './layoutNamedPods';
 import { type MapContext, POWER_SPACE } from './mapContext';
 import type { MapNode } from './mapModel';
 import type { MapTexts } from './mapTexts';
 import { describeLoad, describeNode, listNodeTags } from './nodeFacts';
+
+/** All that a node's layout reads of the map. */
+interface NodeContext extends PodsContext, PowerContext {
+  readonly showsFacts: boolean;
+  readonly isLesson: boolean;
+  readonly showsProxy: boolean;
+  readonly canOpen: boolean;
+  /** A pod finds too little CPU on any node. */
+  readonly lacksCpu: boolean;
+  /** The disc of a step that is done to the node takes the place of the load's text. */
+  readonly hasDisc: boolean;
+  /** The node acts in the current step. */
+  readonly acts: boolean;
+}
 
 const PODS_TOP = 27;
 /** In a low node with a tag, the pods are small and move up, so that the tag does not cover them. */
@@ -46,17 +61,38 @@ function listEverydayTags(node: MapNode, texts: MapTexts): TagItem[] {
   });
 }
 
+export function layoutNode(context: MapContext, node: MapNode, bounds: Area): readonly Mark[] {
+  const { model, lang, texts, layers, steps = [] } = context;
+  return layoutKnownNode(node, bounds, {
+    lang,
+    texts,
+    apps: listApps(model),
+    model: { isBeforeStart: model.isBeforeStart === true },
+    showsFacts: context.showsFacts === true,
+    isLesson: layers !== undefined,
+    showsProxy: layers?.has('proxy') === true,
+    canOpen: context.canOpenNodes === true,
+    lacksCpu: model.scheduler.unschedulable?.message.includes('Insufficient cpu') === true,
+    hasDisc: steps.some(
+      ({ isDirect, card, targets }) => (isDirect || card) && targets?.includes(node.id),
+    ),
+    acts: steps.some(({ state, nodes }) => state === 'current' && nodes.includes(node.name)),
+  });
+}
+
+/** From one frame to the next, most nodes stay the same. */
+const layoutKnownNode = memoizeByValue(layoutNodeParts);
+
 /** The pods of a node that is off are pale: they do not run. */
-export function layoutNode(context: MapContext, actual: MapNode, bounds: Area): Mark[] {
+function layoutNodeParts(actual: MapNode, bounds: Area, context: NodeContext): Mark[] {
   const node: MapNode = context.model.isBeforeStart ? { ...actual, kubelet: 'running' } : actual;
   const { pods } = node;
-  const isExact = context.showsFacts || context.layers;
+  const isExact = context.showsFacts || context.isLesson;
   const tags = (isExact ? listNodeTags : listEverydayTags)(node, context.texts);
   const isClosed = node.isCordoned || tags.some(({ icon }) => icon === 'stripes');
   const box = createBox(context, node, { tags, isClosed }, bounds);
-  const shownTags =
-    tags.length === 0 && context.layers?.has('proxy') ? [createProxyTag(node)] : tags;
-  const hasIcon = context.canOpenNodes === true && node.id.startsWith('kubelet/');
+  const shownTags = tags.length === 0 && context.showsProxy ? [createProxyTag(node)] : tags;
+  const hasIcon = context.canOpen && node.id.startsWith('kubelet/');
   const hasIconRow = hasIcon && bounds.height >= MIN_ICON_ROW_HEIGHT;
   const inset = bounds.width >= 124 ? 9 : 4;
   // The first pod is in the middle, in line with its wire, until the pods need all the room.
@@ -100,7 +136,7 @@ function createProxyTag({ id }: MapNode): TagItem {
   return { id: `${id} proxy`, text: 'kube-proxy', tone: 'kubelet', isSolid: true };
 }
 
-function createOpenIcon({ texts }: MapContext, { name }: MapNode, node: Area): Mark {
+function createOpenIcon({ texts }: NodeContext, { name }: MapNode, node: Area): Mark {
   const target = { id: `open/node/${name}`, label: texts.open(name) };
   const [x, y] = [node.x + node.width - ICON_SIZE, node.y + node.height - ICON_SIZE];
   const parts = createIcon('expand', { x: ICON_SIZE / 2, y: ICON_SIZE / 2 }, 4.5);
@@ -116,24 +152,19 @@ function layoutAddress({ id, address, kubelet }: MapNode, content: Area): Mark[]
 
 /** Beside captions, the load shows only if the node is nearly full, or a pod finds too little CPU. */
 function createBox(
-  { model, texts, showsFacts, steps }: MapContext,
+  { texts, showsFacts, lacksCpu, hasDisc, acts }: NodeContext,
   node: MapNode,
   { tags, isClosed }: { readonly tags: readonly TagItem[]; readonly isClosed: boolean },
   bounds: Area,
 ): Mark {
   const { id, name, milliCpu, kubelet } = node;
   const load = describeLoad(node);
-  const lacksCpu = model.scheduler.unschedulable?.message.includes('Insufficient cpu') === true;
   const matters = lacksCpu || load.requested >= HIGH_LOAD * milliCpu;
   const showsLoad =
     (matters || (showsFacts && load.requested > 0)) && milliCpu > 0 && kubelet !== 'off';
   const room =
     bounds.width - measureText(name, 13, 'strong') - (isClosed ? CLOSED_STRIPE_SPACE : 0);
   const loadRoom = room - measureText(load.text, 12) - POWER_SPACE - 18;
-  // The disc of a step that is done to the node takes the text's place.
-  const hasDisc = steps?.some(
-    ({ isDirect, card, targets }) => (isDirect || card) && targets?.includes(id),
-  );
   const hasLoadText = showsLoad && loadRoom >= 0 && !hasDisc;
   const hasKubelet = hasLoadText ? loadRoom >= KUBELET_WIDTH : room >= MIN_KUBELET_WIDTH;
   const label = describeNode(node, tags, texts);
@@ -149,7 +180,6 @@ function createBox(
     ...(hasKubelet && kubelet === 'running' && { kubelet }),
   };
   const plain = createNodeMark(item, bounds);
-  const acts = steps?.some(({ state, nodes }) => state === 'current' && nodes.includes(name));
   const box = acts
     ? { ...plain, parts: [...createHalo(bounds, 2), ...(plain.parts ?? [])] }
     : plain;

@@ -2,7 +2,7 @@ import type { Area } from '../../viz/geometry';
 import { createLabelMark } from '../../viz/kit/label';
 import type { Mark } from '../../viz/marks';
 import { measureText } from '../../viz/text';
-import { layoutNamedPods } from './layoutNamedPods';
+import { layoutNamedPods, listApps } from './layoutNamedPods';
 import type { MapContext } from './mapContext';
 
 /** From this width on, the row of unscheduled pods reserves room for its explanatory note. */
@@ -14,10 +14,15 @@ export function layoutPendingPods(context: MapContext, row: Area): readonly Mark
   const { pending } = model.scheduler;
   const text = texts.haveNoNode(pending.length);
   const noteWidth = row.width >= MIN_NOTED_ROW_WIDTH ? measureText(text, 12) + 6 : 0;
-  const pods = layoutNamedPods(context, 'pending', pending, {
-    ...row,
-    width: row.width - noteWidth,
-  });
+  const pods = layoutNamedPods(
+    { apps: listApps(context.model), lang: context.lang },
+    'pending',
+    pending,
+    {
+      ...row,
+      width: row.width - noteWidth,
+    },
+  );
   const last = pods.at(-1);
   if (last === undefined) return [];
   const note = createLabelMark(
