@@ -166,7 +166,9 @@ function layoutPicks(stage: RunStage, turn: Turn): Mark[] {
   const read = createMoveHandle(
     turn,
     { id: 'read', option: String(count), icon: 'send', text: texts.handles.read(count) },
-    { x: own.x + getHandleReach(stage), y: own.y },
+    stage.hasUsersBelow
+      ? { x: stage.users.x - 2 * HANDLE_REACH.wide, y: stage.users.y }
+      : { x: own.x + getHandleReach(stage), y: own.y },
   );
   return [...picks, read];
 }

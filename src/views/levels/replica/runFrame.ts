@@ -2,7 +2,7 @@
 
 import { pairs } from 'd3-array';
 import type { PicturePeer } from '../../../scenario/levels/roles/replica';
-import { area } from '../../../viz/geometry';
+import { area, type Point } from '../../../viz/geometry';
 import type { LabelItem } from '../../../viz/kit/label';
 import { createLinkMark } from '../../../viz/kit/link';
 import { createMessageMark } from '../../../viz/kit/message';
@@ -52,7 +52,7 @@ export function layoutRun(stage: RunStage, title: string, player: string): Mark[
 
 /** Draws the wires of the student's replica, and those between neighboring peers. */
 function layoutWires(stage: RunStage): Mark[] {
-  const { run, texts, own, users, geometry, bounds, awaited, isCut, isVeiled } = stage;
+  const { run, texts, own, geometry, bounds, awaited, isCut, isVeiled } = stage;
   const ownWires = run.peers.toReversed().map(({ name, state, roundTripMillis }) => {
     const stateInUse = state === 'cut' && !isVeiled ? 'cut' : 'healthy';
     const wire = {
@@ -72,16 +72,20 @@ function layoutWires(stage: RunStage): Mark[] {
   const cuts = geometry.gaps.map((x) =>
     createCutLine(`${run.lane}/partition`, area(x, top, 0, bottom - top)),
   );
-  const route = [own.x + geometry.r, users.x - (stage.isWide ? 36 : 14)].map((x) => ({
-    x,
-    y: own.y,
-  }));
   return [
     ...peerWires,
     ...ownWires,
     ...(isCut ? cuts : []),
-    createLinkMark({ id: `${run.lane}/link/users`, route }),
+    createLinkMark({ id: `${run.lane}/link/users`, route: getUsersRoute(stage) }),
   ];
+}
+
+/** The wire to users under the row passes beside the replica's captions. */
+function getUsersRoute({ own, users, geometry, bounds, isWide, hasUsersBelow }: RunStage): Point[] {
+  const start = { x: own.x + geometry.r, y: own.y };
+  if (!hasUsersBelow) return [start, { x: users.x - (isWide ? 36 : 14), y: own.y }];
+  const x = bounds.x + bounds.width - 2 * PADDING;
+  return [start, { x, y: own.y }, { x, y: users.y }, { x: users.x + 14, y: users.y }];
 }
 
 /** A replica's value. Null is hidden from the student. */

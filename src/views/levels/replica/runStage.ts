@@ -15,11 +15,12 @@ import type { ReplicaLevelTexts } from './replicaTexts';
 
 /** Cassandra's color in the picture of a partition. */
 export const STORE_TONE = 'w5';
-const HEIGHTS = { stopwatch: 58, picks: 64 };
+const HEIGHTS = { stopwatch: 58, picks: 64, users: 40 };
 /** `ownX` and `usersX` are measured from the right edge. `lead` is the way to the student's site. */
 const LAYOUTS = {
   wide: { fontSize: 14, peerX: 56, lead: 90, ownX: 212, usersX: 52 },
   narrow: { fontSize: 12, peerX: 25, lead: 60, ownX: 136, usersX: 34 },
+  stacked: { fontSize: 14, peerX: 34, lead: 60, ownX: 46, usersX: 54 },
 };
 
 interface ShownRun {
@@ -48,6 +49,8 @@ export interface RunStage extends RunInput {
   readonly stopwatch: Area;
   readonly own: PlacedReplica;
   readonly users: Point;
+  /** A narrow row of all replicas takes the whole width, so the users stand under it. */
+  readonly hasUsersBelow: boolean;
   /** No peer can be reached. */
   readonly isCut: boolean;
   getPlace(peer: string): PlacedReplica;
@@ -55,9 +58,12 @@ export interface RunStage extends RunInput {
 
 export function createRunStage(input: RunInput): RunStage {
   const { run, bounds, isWide, isCounting, hasOcean } = input;
-  const { fontSize, peerX, lead, ownX, usersX } = LAYOUTS[isWide ? 'wide' : 'narrow'];
+  const hasUsersBelow = isCounting && !isWide;
+  const { fontSize, peerX, lead, ownX, usersX } =
+    LAYOUTS[isWide ? 'wide' : hasUsersBelow ? 'stacked' : 'narrow'];
   const [plates, stopwatch] = splitStack(bounds, [{}, hasOcean ? HEIGHTS.stopwatch : 0]);
   const peers = run.peers.toReversed();
+  const picksHeight = HEIGHTS.picks + (hasUsersBelow ? HEIGHTS.users : 0);
   const geometry = placeRow(isCounting ? [[...peers, run.own]] : [peers, [run.own]], {
     plates,
     fontSize,
@@ -65,13 +71,14 @@ export function createRunStage(input: RunInput): RunStage {
     margins: [peerX, ownX],
     // A low wire keeps the write that travels on it clear of the title.
     arcHeight: hasOcean ? 1.3 * fontSize : undefined,
-    height: plates.height - (isCounting ? HEIGHTS.picks : hasOcean ? 3 * fontSize : 0),
+    height: plates.height - (isCounting ? picksHeight : hasOcean ? 3 * fontSize : 0),
   });
   const getPlace = (name: string): PlacedReplica =>
     geometry.nodes.find((node) => node.name === name) ?? { ...plates, name, outward: 1 };
   const own = getPlace(run.own.name);
   // The users' caption has two lines, or three in a narrow row.
-  const usersY = Math.min(own.y, plates.y + plates.height - (isWide ? 4 : 5.2) * fontSize);
+  const lowestY = plates.y + plates.height - (isWide || hasUsersBelow ? 4 : 5.2) * fontSize;
+  const usersY = hasUsersBelow ? lowestY : Math.min(own.y, lowestY);
   return {
     ...input,
     fontSize,
@@ -79,6 +86,7 @@ export function createRunStage(input: RunInput): RunStage {
     stopwatch,
     own,
     getPlace,
+    hasUsersBelow,
     users: { x: bounds.x + bounds.width - usersX, y: usersY },
     isCut: run.peers.every(({ state }) => state === 'cut'),
   };
