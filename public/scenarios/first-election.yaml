@@ -89,8 +89,8 @@ lesson:
       - en: "{id} becomes a candidate, and asks for votes. Real etcd holds a trial vote first, which we skip."
         ko: "{id:이/가} 후보(candidate)가 되어 표를 요청해요. 실제 etcd의 예비 투표는 생략했어요."
         when: { moment: asked }
-      - en: Three votes, with its own, win this leader election.
-        ko: 자기 표까지 3표가 모이면 리더 선출(leader election)이 끝나요.
+      - en: With three votes, it wins the leader election and leads.
+        ko: 자기 표까지 3표가 모이면 리더 선출(leader election)로 리더가 돼요.
         when: { moment: elected }
   - id: heartbeats
     stop: { moment: third-beat, plus: -4ms }
