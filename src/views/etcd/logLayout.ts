@@ -6,13 +6,13 @@ import { createIcon } from '../../viz/kit/icons';
 import { createKitMark } from '../../viz/kit/kitMark';
 import { createLabelMark } from '../../viz/kit/label';
 import { createLinkMark } from '../../viz/kit/link';
-import { createLogEntryMark } from '../../viz/kit/member';
 import { buildPolyline, pathData } from '../../viz/kit/paths';
 import { type Mark, markText } from '../../viz/marks';
 import { measureText, truncateEnd } from '../../viz/text';
 import {
   createColumnHeader,
   createRowHeader,
+  createTermCell,
   getCellArea,
   getColumnX,
   LOG_TABLE,
@@ -161,8 +161,12 @@ function layoutCells(context: LogContext, member: MemberView, y: number): Mark[]
           ? [{ path: pathData`M${width - 9} 0h9v9z`, fill: 'tone' } as const]
           : []),
       ];
-      const mark = createLogEntryMark(item, getCellArea(context, index, y), fontSize);
-      return { ...mark, parts, data: { cell: `${name}/${index}` } };
+      const mark = createTermCell(item, term, getCellArea(context, index, y), fontSize);
+      return {
+        ...mark,
+        parts: [...(mark.parts ?? []), ...parts],
+        data: { cell: `${name}/${index}` },
+      };
     });
 }
 

@@ -5,20 +5,24 @@ import type { MemberAppearance } from '../../sim/control-plane/etcd/viewTypes';
 import { type Area, area } from '../../viz/geometry';
 import { createLabelMark } from '../../viz/kit/label';
 import type { MemberItem } from '../../viz/kit/member';
-import { type Mark, type MarkText, markText } from '../../viz/marks';
+import { buildRect } from '../../viz/kit/paths';
+import { type Mark, type MarkText, markText, type Tone } from '../../viz/marks';
 import { measureText } from '../../viz/text';
 import { createCylinder } from './cylinder';
+import { type Cell, createCell } from './ring/captionLines';
 
 /** In font sizes. */
 export const LOG_TABLE = {
-  headerHeight: 2.3,
-  rowPitch: 2.5,
-  cellHeight: 2.1,
+  headerHeight: 1.8,
+  rowPitch: 2.2,
+  cellHeight: 1.9,
   columnPitch: 3,
   cylinderSize: 1.6,
   /** The width of a row's cylinder, name and term. */
   nameWidth: 7,
 } as const;
+
+const TERM_TONES: readonly Tone[] = ['w4', 'w0', 'w1', 'w2'];
 
 export interface LogColumns {
   readonly fontSize: number;
@@ -46,6 +50,18 @@ export function getCellArea(columns: LogColumns, index: number, y: number): Area
   return area(getColumnX(columns, index), y, width, LOG_TABLE.cellHeight * fontSize);
 }
 
+/** A band along the cell's upper edge has the term's color, so that a change of term stands out. */
+export function createTermCell(cell: Cell, term: number, bounds: Area, fontSize: number): Mark {
+  const mark = createCell(cell, bounds, fontSize);
+  const path = buildRect(area(1, 1, bounds.width - 2, fontSize / 4));
+  const band = {
+    path,
+    fill: 'tone',
+    tone: TERM_TONES[term % TERM_TONES.length] ?? 'etcd',
+  } as const;
+  return { ...mark, parts: [band, ...(mark.parts ?? [])] };
+}
+
 export function createColumnHeader(
   { fontSize }: LogColumns,
   id: string,
@@ -53,7 +69,7 @@ export function createColumnHeader(
   x: number,
   style: string,
 ): Mark {
-  return createLabelMark({ id, text, style }, { x, y: 1.2 * fontSize }, fontSize);
+  return createLabelMark({ id, text, style }, { x, y: 0.8 * fontSize }, fontSize);
 }
 
 /** Numbers the columns up to `last`. Those in `conflicts` are red. */
@@ -81,7 +97,7 @@ export function createRowHeader(
   y: number,
 ): Mark {
   const size = LOG_TABLE.cylinderSize * fontSize;
-  const bounds = area(1, y + 0.25 * fontSize, size, size);
+  const bounds = area(1, y + 0.15 * fontSize, size, size);
   const termText = term === null ? '?' : `T${term}`;
   return {
     ...createCylinder({ ...item, name: '' }, appearance, bounds, fontSize),

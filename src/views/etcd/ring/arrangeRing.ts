@@ -7,8 +7,7 @@
 import { type Area, area, areasOverlap, containsArea, type Point } from '../../../viz/geometry';
 import { getMinLabelSize } from '../../../viz/labelSize';
 import { centerArea } from '../../hosts/ringGeometry';
-import { CAPTION_LINE_HEIGHT, type CaptionArea } from './captions';
-import { measureCompactRing } from './compactRing';
+import { CAPTION_LINE_HEIGHT, type CaptionArea } from './captionLines';
 import { placeOnRing } from './partition';
 import {
   countEntryRows,
@@ -19,7 +18,6 @@ import {
   type RingGeometry,
   type RingInput,
   type RingRequest,
-  ROW_PITCH,
 } from './ringContext';
 
 /** In a ring of five, how far out the lower members are, relative to the upper ones. */
@@ -27,7 +25,8 @@ const LOWER_PAIR_SHARE = 0.62;
 
 /** In font sizes. */
 const FULL_CAPTION_WIDTH = 10.2;
-const MIN_LESSON_WIDTH = 50;
+/** The room for the terminal above an upright ring in a membership lesson. */
+const OPERATOR_HEIGHT = 6.8;
 const LESSON_CAPTION_WIDTHS = { usual: 9.4, long: 11.6, longKey: 22 };
 
 /** The height of the line below the ring that says whether the application's users are served. */
@@ -55,7 +54,8 @@ export function arrangeRing(input: RingInput): RingArrangement {
   const bounds = { ...input.bounds, height: input.bounds.height - (users ? USERS_HEIGHT : 0) };
   const count = countSlots(world, everShows);
   const isRoomy = isSparse(input) && count <= 3;
-  const ring = measureRing({ ...input, bounds, count, everShows, isRoomy });
+  const terminalHeight = everShows('voters') ? OPERATOR_HEIGHT : undefined;
+  const ring = measureRing({ ...input, bounds, count, everShows, isRoomy, terminalHeight });
   const { geometry, axes, margin } = ring;
   const members = placeMembers(world, geometry.slots, show);
   const context = { ...input, ...geometry, members, everShows };
@@ -67,11 +67,7 @@ export function measureRing(request: RingRequest): MeasuredRing {
   const { bounds, count, everShows } = request;
   const isLesson = !everShows('details');
   const sizes = getSizes(request);
-  const { fontSize, reach, margin } = sizes;
-  if (isLesson && (sizes.isUpright || bounds.width < MIN_LESSON_WIDTH * fontSize)) {
-    const geometry = measureCompactRing(request);
-    return { geometry, axes: { x: 0, y: 0 }, margin, placeCaptions: () => [] };
-  }
+  const { fontSize, reach, margin, isUpright } = sizes;
   const {
     center,
     axes,
@@ -82,7 +78,7 @@ export function measureRing(request: RingRequest): MeasuredRing {
   );
   const size = Math.max(23, 1.12 * reach);
   return {
-    geometry: { fontSize, center, reach, slots, size, stackHeight: 0, hasCaptions: true },
+    geometry: { fontSize, center, reach, slots, size, isUpright },
     axes,
     margin,
     placeCaptions: (members) =>
@@ -109,12 +105,11 @@ function placeStageCaptions(
 
 /** A lesson's caption has room for the role, and for the entries of any of its steps. */
 function placeLessonCaptions(
-  { bounds, everShows, maxKeys }: RingRequest,
+  { bounds, everShows }: RingRequest,
   members: readonly Point[],
   center: Point,
   sizes: Sizes,
 ): CaptionArea[] {
-  const lines = 1 + (countEntryRows(everShows, maxKeys) * ROW_PITCH) / CAPTION_LINE_HEIGHT;
   const { usual, long, longKey } = LESSON_CAPTION_WIDTHS;
   return members.map((member, i) => {
     // One member shows a long key in full.
@@ -122,32 +117,48 @@ function placeLessonCaptions(
     const wanted =
       sizes.fontSize *
       (hasLongKey ? longKey : ['disks', 'copies', 'preVote'].some(everShows) ? long : usual);
-    const box = placeCaption(member, center, lines, bounds, sizes);
-    const right = box.x + box.width;
-    const width = Math.min(wanted, box.alignment === 1 ? right : bounds.width - box.x);
-    // The entries fill the lines below the role.
-    return { ...box, x: box.alignment === 1 ? right - width : box.x, width, isAbove: false };
+    const box = placeCaption(member, center, sizes.lines, bounds, sizes);
+    const anchor = box.x + box.alignment * box.width;
+    if (box.alignment === 0.5) {
+      const isWider = hasLongKey || (i === 0 && everShows('disks'));
+      const width = Math.min(isWider ? wanted : box.width, bounds.width);
+      return { ...box, x: anchor - width / 2, width };
+    }
+    const width = Math.min(wanted, box.alignment === 1 ? anchor : bounds.width - anchor);
+    return { ...box, x: anchor - box.alignment * width, width };
   });
 }
 
-function getSizes({ bounds, count, isProjector, minFontSize, isRoomy }: RingRequest) {
+function getSizes(request: RingRequest) {
+  const { bounds, count, isProjector, minFontSize, isRoomy, everShows, maxKeys } = request;
+  const isLesson = !everShows('details');
   const { width, height } = bounds;
   const smallest =
     minFontSize ?? getMinLabelSize({ width, height }, isProjector ? 'projector' : 'study');
   const fontSize = Math.floor(Math.max(smallest, Math.min(20, width / 63, height / 24)));
   /** A narrow picture has its captions above and below the members. */
   const isUpright = width < (isRoomy ? 40 : 56) * fontSize && height > 0.6 * width;
+  // A lesson's terminals need more of the upper corners than the stage's controls.
+  const reachesPerHeight = isUpright ? (isLesson && count > 3 ? 14 : 12) : 8.8;
   const roomyReach = isRoomy
     ? Math.min(4 * fontSize, height / (isUpright ? 8.5 : 6.5), width / (isUpright ? 9 : 14))
-    : Math.min(3.3 * fontSize, height / (isUpright ? 12 : 8.8), width / 13);
+    : Math.min(3.3 * fontSize, height / reachesPerHeight, width / 13);
   const reach = Math.max(17, roomyReach / Math.max(1, count / 5.5));
-  const uprightShare = isRoomy ? 0.34 : 0.3;
+  const uprightShare = isRoomy || (isLesson && count <= 3) ? 0.34 : 0.3;
+  const hasLowerCaptionsBeside = !isUpright || (count === 5 && width > 38 * fontSize);
+  // In the narrowest layout, the controls in the upper corners push the ring down.
+  const stageHeadroom = hasLowerCaptionsBeside || isLesson ? 0.3 : 1.4;
+  const stageLines = height > 27 * fontSize ? 3 : 2;
   return {
     fontSize,
     reach,
     isUpright,
     hasUpperCaptionsBeside: !isUpright || isRoomy,
-    hasLowerCaptionsBeside: !isUpright || (count === 5 && width > 38 * fontSize),
+    isFirstCaptionBeside: !isUpright || isRoomy || request.terminalHeight !== undefined,
+    hasLowerCaptionsBeside,
+    headroom: fontSize * (isUpright ? (request.terminalHeight ?? stageHeadroom) : stageHeadroom),
+    /** The lines of a caption for which the ring leaves room. */
+    lines: isLesson ? 1 + countEntryRows(everShows, maxKeys) : stageLines,
     margin: Math.min(fontSize, width / 55, height / 30),
     /** From a member's center to a caption beside it, which clears the handles. */
     offset: reach + 1.15 * fontSize,
@@ -162,10 +173,8 @@ function getSizes({ bounds, count, isProjector, minFontSize, isRoomy }: RingRequ
 /** The area that the members' centers may fill. */
 function getRingArea({ width, height }: Area, sizes: Sizes): Area {
   const { isUpright, hasLowerCaptionsBeside, margin, reach, offset, fontSize, pitch } = sizes;
-  const stack = (height > 27 * fontSize ? 3 : 2) * pitch + 0.4 * fontSize;
-  // In the narrowest layout, the controls in the upper corners push the ring down.
-  const headroom = (hasLowerCaptionsBeside ? 0.3 : 1.4) * fontSize;
-  const top = margin + headroom + reach + (sizes.hasUpperCaptionsBeside ? 0 : stack);
+  const stack = sizes.lines * pitch + 0.4 * fontSize;
+  const top = margin + sizes.headroom + reach + (sizes.isFirstCaptionBeside ? 0 : stack);
   const bottom = margin + reach + (hasLowerCaptionsBeside ? 0 : stack);
   const besideCaption = width / 2 - margin - offset - sizes.captionWidth;
   let halfWidth = isUpright ? width / 2 - margin - offset : besideCaption;
@@ -186,7 +195,8 @@ function placeCaption(
   const height = lines * sizes.pitch;
   const outwardX = Math.sign(Math.round(x - center.x));
   const outwardY = Math.sign(Math.round(y - center.y));
-  if (outwardY > 0 ? sizes.hasLowerCaptionsBeside : sizes.hasUpperCaptionsBeside) {
+  const isUpperBeside = outwardX === 0 ? sizes.isFirstCaptionBeside : sizes.hasUpperCaptionsBeside;
+  if (outwardY > 0 ? sizes.hasLowerCaptionsBeside : isUpperBeside) {
     const middle = y + (outwardX === 0 ? outwardY * fontSize : 0);
     const top = Math.max(2, Math.min(bounds.height - height - 2, middle - height / 2));
     // The member at the top has more room beside it than the others, which a phone needs.
@@ -199,8 +209,9 @@ function placeCaption(
         };
   }
   const distance = reach + 0.4 * fontSize;
-  const top = outwardY > 0 ? y + distance : y - distance - height;
+  const isBelow = outwardY > 0 || sizes.isFirstCaptionBeside;
+  const top = isBelow ? y + distance : y - distance - height;
   const middle = x + (outwardY > 0 ? 0 : outwardX * reach);
   const left = Math.max(margin, Math.min(bounds.width - margin - width, middle - width / 2));
-  return { ...area(left, top, width, height), alignment: 0.5, isAbove: outwardY <= 0 };
+  return { ...area(left, top, width, height), alignment: 0.5, isAbove: !isBelow };
 }

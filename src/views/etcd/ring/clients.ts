@@ -22,7 +22,7 @@ const PADDING = 1.5;
 const FILE_HEIGHT = 3.8;
 
 export function layoutClients(context: RingContext, obstacles: readonly Area[]) {
-  const { show, fontSize, bounds, members, leases, everShows } = context;
+  const { show, fontSize, bounds, members, leases, everShows, isUpright } = context;
   const clients = listClients(context);
   const isBrief =
     !show.has('zones') &&
@@ -30,14 +30,17 @@ export function layoutClients(context: RingContext, obstacles: readonly Area[]) 
       context.world.clients.length > 2 ||
       (everShows('titled') && clients.length > 1));
   const isOperator = everShows('voters');
+  const operatorWidth = isUpright ? bounds.width : context.center.x - context.reach - 2 * fontSize;
   const maxWidth = isOperator
-    ? context.hasCaptions
-      ? context.center.x - context.reach - 2 * fontSize
-      : bounds.width
-    : Math.min(13.5 * fontSize, bounds.width / 2 - 3.6 * fontSize);
-  // A terminal of five lines would not fit above a caption with two entries.
-  const isLow = isOperator || (context.hasCaptions && everShows('empty'));
-  const lineCount = show.has('details') ? 3 : isBrief && !isOperator ? 2 : isLow ? 4 : 5;
+    ? operatorWidth
+    : Math.min(
+        13.5 * fontSize,
+        bounds.width / 2 - (isUpright && !show.has('details') ? 5.2 : 3.6) * fontSize,
+      );
+  // A terminal of five lines would not fit above a member's caption.
+  const isLow = isOperator || everShows('empty') || (isUpright && members.length > 3);
+  const lessonLines = isUpright && everShows('empty') ? 3 : isLow ? 4 : 5;
+  const lineCount = show.has('details') ? 3 : isBrief && !isOperator ? 2 : lessonLines;
   const taken = [...obstacles];
   const wires: Area[] = [];
   const terminals: Mark[] = [];
@@ -59,10 +62,14 @@ export function layoutClients(context: RingContext, obstacles: readonly Area[]) 
       : lineCount;
     const slotHeight =
       getTerminalHeight(slotLines, fontSize) + (hasFile ? FILE_HEIGHT * fontSize : 0);
-    const slotWidth = isBrief && !show.has('details') ? Math.min(maxWidth, 9 * fontSize) : maxWidth;
+    const briefWidth = Math.max(
+      9 * fontSize,
+      measureTerminal([`$ ${client.name}`], fontSize).width,
+    );
+    const slotWidth = isBrief && !show.has('details') ? Math.min(maxWidth, briefWidth) : maxWidth;
     const slot =
       isOperator && terminals.length === 0
-        ? area(bounds.x, bounds.y + 0.03 * bounds.height, maxWidth, slotHeight)
+        ? area(bounds.x, getTop(context), maxWidth, slotHeight)
         : findSlot(
             context,
             area(0, 0, Math.min(slotWidth, 13.5 * fontSize), slotHeight),
@@ -141,15 +148,23 @@ export function listClients({ world, show, titles }: RingInput): readonly Client
     .sort((a, b) => (a.operations[0]?.sentAt ?? 0) - (b.operations[0]?.sentAt ?? 0));
 }
 
+/** In an upright lesson, a terminal needs all the height above the captions. */
+function getTop({ bounds, show, isUpright }: RingContext): number {
+  return bounds.y + (isUpright && !show.has('details') ? 2 : 0.03 * bounds.height);
+}
+
 /** Picks a place along the edges that is free, near the member and has a clear line to it. */
 function findSlot(
-  { bounds, fontSize, size, center, show, areSeparated }: RingContext,
+  context: RingContext,
   { width, height }: Area,
   target: Point,
   taken: readonly Area[],
   wires: readonly Area[],
 ): Area {
-  const top = bounds.y + 0.03 * bounds.height;
+  const { bounds, fontSize, size, center, show, areSeparated, isUpright, world } = context;
+  const top = getTop(context);
+  // Several clients in an upright ring would otherwise stand too close for their messages.
+  const distanceWeight = isUpright && world.clients.length > 2 ? 3 : 1;
   const inset = show.has('details') ? 1.2 * fontSize : 0;
   const [left, right] = [bounds.x + inset, bounds.x + bounds.width - width - inset];
   const candidates = [area(right, top, width, height)];
@@ -171,7 +186,7 @@ function findSlot(
     return (
       20 * overlap +
       300 * crossings +
-      Math.abs(getDistance(from, target) - 14 * fontSize) +
+      distanceWeight * Math.abs(getDistance(from, target) - 14 * fontSize) +
       (from.x < center.x ? 4 * fontSize : 0) +
       (slot.y - top) / 2
     );

@@ -11,7 +11,6 @@ import { centerArea } from '../../hosts/ringGeometry';
 import { arrangeRing } from './arrangeRing';
 import { layoutCaption } from './captions';
 import { sampleLine } from './clients';
-import { layoutEntries } from './entries';
 import {
   getCore,
   type HandleEdge,
@@ -19,6 +18,7 @@ import {
   layoutHostHandles,
   layoutWireHandles,
 } from './hostHandles';
+import { layoutLessonCaption } from './lessonCaptions';
 import { layoutLessonParts } from './lessonParts';
 import { layoutLinks } from './links';
 import { layoutMember } from './members';
@@ -40,7 +40,7 @@ export function layoutEtcdRing(input: Omit<RingInput, 'show'>) {
 export function layoutRing(input: RingInput) {
   const arrangement = arrangeRing({ ...input, bounds: { ...input.bounds, x: 0, y: 0 } });
   const { context, axes, captionAreas } = arrangement;
-  const { world, bounds, center, reach, size, fontSize, texts, show, hasCaptions } = context;
+  const { world, bounds, center, reach, size, fontSize, texts, show } = context;
   const isStage = show.has('details');
   const members = context.members.filter(
     ({ membership }) => !show.has('voters') || show.has('removed') || membership !== 'none',
@@ -53,19 +53,16 @@ export function layoutRing(input: RingInput) {
     ...(obstacle && { obstacle }),
   }));
   const network = world.network && { sides: world.network.sides, cuts: world.network.cuts };
-  const handleSize = Math.min(fontSize, hasCaptions ? reach / 2.5 : 14);
+  const handleSize = Math.min(fontSize, reach / 2.5);
   const ring = { hosts, network, texts: texts.handles, fontSize: handleSize };
   const allCaptions = members.flatMap((member) => {
     const box = captionAreas[context.members.indexOf(member)];
-    const entries = isStage ? [] : layoutEntries(context, member, box);
-    return [...(box ? layoutCaption(context, member, box) : []), ...entries];
+    return box ? (isStage ? layoutCaption : layoutLessonCaption)(context, member, box) : [];
   });
-  const handles = hasCaptions
-    ? layoutOuterHandles(ring, reach, center, axes)
-    : layoutCompactHandles(ring, size, allCaptions);
+  const handles = layoutOuterHandles(ring, reach, center, axes);
   const cores = isStage ? handles.map(getCore) : [];
   const captions = allCaptions.filter((mark) => !cores.some((core) => areasOverlap(core, mark)));
-  const diameter = hasCaptions ? 2 * reach : size * (show.has('timers') ? 1.35 : 1);
+  const diameter = 2 * reach;
   const discs = members.map((member) => ({ key: member.id, ...centerArea(member, diameter) }));
   const borders = findBorders(members, world.network, bounds);
   const borderMarks = layoutBorders(borders, texts.partition, fontSize);
@@ -81,8 +78,7 @@ export function layoutRing(input: RingInput) {
     context,
     new Map<string, Area>([...discs, ...parts.ends].map((end) => [end.key, end])),
     (from, to) => findBorderCrossing(from, to, borders),
-    // A lesson's sentence speaks of its messages, so they keep their words.
-    isStage ? [...captions, ...parts.counts, ...covered] : [],
+    [...captions, ...parts.counts, ...covered, ...(isStage ? [] : parts.foreground)],
   );
   const marks = [
     ...parts.background,
@@ -103,7 +99,7 @@ export function layoutRing(input: RingInput) {
   // Unmoved marks keep their identity, by which the drawing skips them.
   const move = <T extends Point>(item: T): T =>
     x === 0 && y === 0 ? item : { ...item, x: item.x + x, y: item.y + y };
-  return { marks: marks.map(move), members: members.map(move), r: hasCaptions ? reach : size / 2 };
+  return { marks: marks.map(move), members: members.map(move), r: reach };
 }
 
 const layoutRingLinks = memoizeByValue(layoutLinks);
@@ -122,15 +118,4 @@ const layoutOuterHandles = memoizeByValue(
 function findOuterEdge({ x, y }: Point, center: Point, axes: Point): HandleEdge {
   if (Math.abs(x - center.x) > 0.9 * axes.x) return x < center.x ? 'left' : 'right';
   return y > center.y ? 'bottom' : 'top';
-}
-
-/** Under a neighbor's entries, the handles move down beside their member. */
-function layoutCompactHandles(ring: HostRing, size: number, entries: readonly Area[]): Mark[] {
-  return ring.hosts.flatMap((host) => {
-    const usual = layoutHostHandles(ring, host, { x: 0.6 * size, y: 0.38 * size });
-    const isCovering = usual.some((handle) =>
-      entries.some((entry) => areasOverlap(entry, getCore(handle))),
-    );
-    return isCovering ? layoutHostHandles(ring, host, { x: 0.7 * size, y: 0 }) : usual;
-  });
 }

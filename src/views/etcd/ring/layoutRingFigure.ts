@@ -7,14 +7,15 @@ import { areasOverlap, containsArea } from '../../../viz/geometry';
 import type { Mark } from '../../../viz/marks';
 import type { PartialLayout } from '../../../viz/omissions';
 import { listClients } from './clients';
-import { listEarlierWrites, listWrittenKeys, MAX_KEYS } from './entries';
+import { listEarlierWrites, listWrittenKeys, MAX_KEYS, showsKeys } from './entries';
 import { layoutRing } from './layoutEtcdRing';
 import type { RingInput } from './ringContext';
 
 export function layoutRingFigure(input: RingInput, maxKeys = MAX_KEYS): PartialLayout {
   const { show, world } = input;
-  const showsKeys = show.has('values') && !show.has('leases');
-  const keysByMember = showsKeys ? world.members.map((it) => listWrittenKeys(input, it)) : [];
+  const keysByMember = showsKeys(input)
+    ? world.members.map((it) => listWrittenKeys(input, it))
+    : [];
   const keyRows = Math.min(maxKeys, Math.max(1, ...keysByMember.map(({ length }) => length)));
   const { marks } = layoutRing({ ...input, maxKeys: keyRows });
   if (keyRows > 1 && !entriesFit(marks, input)) return layoutRingFigure(input, keyRows - 1);

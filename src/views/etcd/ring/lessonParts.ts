@@ -6,7 +6,6 @@ import { assignLayer, type Mark } from '../../../viz/marks';
 import { centerArea } from '../../hosts/ringGeometry';
 import type { RingArrangement } from './arrangeRing';
 import { layoutClients } from './clients';
-import { getReservedAreas } from './compactRing';
 import { layoutLease } from './lease';
 import { layoutMajority, layoutRules, layoutVoters, layoutVotes } from './quorum';
 import type { RingContext, RingCore, RingParts } from './ringContext';
@@ -16,12 +15,10 @@ export function layoutLessonParts(
   { context, captionAreas }: RingArrangement,
   { discs, handles, captions, borderName }: RingCore,
 ): RingParts {
-  const { members, show, bounds } = context;
-  const votes = show.has('votes') ? layoutVotes(context) : [];
+  const { show, bounds } = context;
+  const votes = show.has('votes') ? layoutVotes(context, captionAreas[0]) : [];
   const rules = layoutRules(context);
-  const reserved = context.hasCaptions
-    ? [...discs, ...captionAreas]
-    : members.flatMap((member) => getReservedAreas(context, member));
+  const reserved = [...discs, ...captionAreas];
   const clients = layoutClients(context, [...reserved, ...votes, ...rules]);
   const counts = show.has('majority') ? layoutMajority(context, reserved, clients.terminals) : [];
   const taken = [

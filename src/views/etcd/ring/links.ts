@@ -69,8 +69,8 @@ function createOneWayBar(route: readonly Point[], fontSize: number): MarkPart {
 }
 
 /** How far the outline around a group of members is from their centers. */
-export function getRegionRadius({ hasCaptions, reach, size }: RingContext): number {
-  return hasCaptions ? reach + 4 : 0.78 * size;
+export function getRegionRadius({ reach }: RingContext): number {
+  return reach + 4;
 }
 
 /** An outlined area that extends `radius` beyond a convex polygon: two wide strokes. */

@@ -6,7 +6,6 @@ import type { Point } from '../../../viz/geometry';
 import type { MemberItem } from '../../../viz/kit/member';
 import type { Mark, MarkPart } from '../../../viz/marks';
 import { buildArcPath } from '../../../viz/svg';
-import { measureText } from '../../../viz/text';
 import { centerArea } from '../../hosts/ringGeometry';
 import { createCylinder } from '../cylinder';
 import { getAppearanceLabel, getMemberAppearance } from '../memberDescription';
@@ -27,40 +26,37 @@ export function describeMember(member: MemberView, texts: RaftTexts): string {
 
 const layoutCylinder = memoizeByValue(createCylinder);
 
-interface RingMemberItem extends Omit<MemberItem, 'role'> {
+interface RingMemberItem extends Omit<MemberItem, 'role' | 'badge'> {
   readonly appearance: MemberAppearance;
 }
 
 export function layoutMember(context: RingContext, member: PlacedMember): Mark {
-  const { texts, show, hasCaptions } = context;
+  const { texts, show } = context;
   const item = {
     id: member.id,
     name: member.givenName ?? member.name,
-    note: hasCaptions ? '' : getNote(context, member),
     label: describeMember(member, texts),
     appearance: getShownAppearance(member, show),
-    badge: 'low',
   } as const;
-  const dial = hasCaptions || show.has('timers') ? createTimerParts(context, member) : [];
-  return createRingMember(context, item, member, dial);
+  return createRingMember(context, item, member, createTimerParts(context, member));
 }
 
-/** A cylinder on its `dial`. Beside a caption it needs no badge, and no note. */
+/** A cylinder on its `dial`. Its caption names the role, so it needs no badge. */
 export function createRingMember(
-  { size, fontSize, hasCaptions }: RingGeometry,
+  { size, fontSize }: RingGeometry,
   { appearance, ...item }: RingMemberItem,
   center: Point,
   dial: readonly MarkPart[],
 ): Mark {
   const mark = layoutCylinder(
-    hasCaptions ? { ...item, badge: 'none', note: '' } : item,
+    { ...item, badge: 'none' },
     appearance,
     centerArea(center, size),
-    hasCaptions ? Math.max(fontSize, 0.31 * size) : fontSize,
+    Math.max(fontSize, 0.31 * size),
   );
   return {
     ...mark,
-    ...(hasCaptions && { className: `${mark.className} ringed` }),
+    className: `${mark.className} ringed`,
     parts: [...dial, ...(mark.parts ?? [])],
   };
 }
@@ -79,27 +75,6 @@ export function getShownAppearance(
   return appearance === 'precandidate' && !show.has('votes') && !show.has('preVote')
     ? 'follower'
     : appearance;
-}
-
-/** Whether a lesson's step shows the member's term. */
-export function showsTerm(member: MemberView, show: ReadonlySet<string>): boolean {
-  const isRunning = member.status === 'running';
-  return (
-    (show.has('ownTerms') && isRunning) ||
-    (show.has('terms') && isRunning && member.lead !== null) ||
-    // Entries are compared with the leader's term.
-    (show.has('entries') && !show.has('disks') && getMemberAppearance(member) === 'leader')
-  );
-}
-
-function getNote({ show, texts, size, fontSize }: RingContext, member: MemberView): string {
-  const isLeader = getMemberAppearance(member) === 'leader';
-  if (showsTerm(member, show)) {
-    const text = texts.figure.term(member.term);
-    return measureText(text, fontSize) < size - 4 ? text : `T${member.term}`;
-  }
-  if (show.has('voters') && member.membership === 'learner') return texts.figure.learner;
-  return show.has('leader') && isLeader ? texts.role.leader : '';
 }
 
 /** The disc behind a cylinder. That of a sentence's subject has a halo. */
@@ -140,7 +115,8 @@ function createTimerParts(context: RingContext, member: MemberView): MarkPart[] 
       stroke: 'fail',
       strokeWidth,
     });
-  if (timer !== null && show.has('timers'))
+  // A lesson about copies has not introduced elections.
+  if (timer !== null && (show.has('timers') || !show.has('copies')))
     parts.push({
       path: buildRim(context, (timer.dueAt - now) / timer.timeoutMax),
       stroke: 'tone',

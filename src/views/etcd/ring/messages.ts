@@ -6,6 +6,7 @@ import {
   area,
   areasOverlap,
   clamp,
+  containsArea,
   getCenter,
   getRoutePosition,
   type Point,
@@ -20,9 +21,8 @@ import { createTagMark } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
 import { centerArea, getDistance, getPointBetween } from '../../hosts/ringGeometry';
 import { findPartitionSide } from '../raftWorld';
-import { shortenKey } from './entries';
+import { getMessageLabel } from './messageLabels';
 import type { RingContext } from './ringContext';
-import { isRoutineEntry } from './routineEntries';
 
 export type Route = readonly [from: Point, to: Point];
 
@@ -32,6 +32,10 @@ const MAX_INDIVIDUAL_MESSAGES = 40;
 const MAX_MESSAGES_PER_LINK = 60;
 const MAX_PANEL_LABELS = 6;
 const ROUTINE_OPACITY = 0.4;
+/** Where an arrived message may rest, as fractions of its route. The best is first. */
+const RESTING_PLACES = [0.6, 0.5, 0.4, 0.7, 0.3];
+/** In font sizes: how far it may move sideways, and still touch its wire. */
+const RESTING_SHIFTS = [0, -1.5, 1.5];
 
 export function layoutMessages(
   context: RingContext,
@@ -67,23 +71,20 @@ export function layoutMessages(
     };
     return createArrowMark({ ...item, route: [start, to] }, fontSize);
   });
-  const labeled = [...obstacles];
+  // A lesson's sentence speaks of the messages in flight, so only other messages take their words.
+  const labeled = show.has('details') ? [...obstacles] : [];
   const maxLabels = show.has('details')
     ? labeled.length + MAX_PANEL_LABELS
     : Number.POSITIVE_INFINITY;
   const tags: Mark[] = [];
   const inOrder = moving.toSorted((a, b) => a.flight.sentAt - b.flight.sentAt);
   for (const [i, placed] of inOrder.entries()) {
-    const label =
-      show.has('details') || context.subjects
-        ? getStageLabel(context, placed.flight)
-        : getLessonLabel(context, placed.flight);
+    const label = getMessageLabel(context, placed.flight);
     // Without motion, the panel numbers the messages in the order in which they were sent.
     const isNumbered = show.has('details') && context.reducedMotion && !context.isPlain;
     const text = isNumbered ? `${i + 1} ${label}`.trim() : label;
-    const short = show.has('details') ? text : shortenKey(text, fontSize, 11 * fontSize);
     const hasTrail = context.reducedMotion || (show.has('details') && text !== '');
-    let marks = layoutFlight(context, placed, short, hasTrail);
+    let marks = layoutFlight(context, placed, text, hasTrail);
     const [tag] = marks.slice(-1);
     if (tag && text !== '' && placed.flight.dropped === null) {
       // Between ends that nearly touch, the text would cover a name.
@@ -109,9 +110,40 @@ export function layoutMessages(
       ...marks.slice(-1).map((mark) => (isFaint ? { ...mark, opacity: ROUTINE_OPACITY } : mark)),
     );
   }
+  // The latest message that arrived on an idle wire keeps its words, where they cover nothing.
+  const idle = new Map([...arrived.values()].map((flight) => [getWireKey(flight), flight]));
+  for (const { flight } of moving) idle.delete(getWireKey(flight));
+  for (const placed of [...idle.values()].flatMap(withRoute)) {
+    const taken = [...obstacles, ...tags];
+    const tag = listRestingTags(context, placed).find(
+      (mark) => !taken.some((other) => areasOverlap(other, mark)),
+    );
+    if (tag) tags.push(tag);
+  }
   // A message without words must not cover one that has some.
   tags.sort((a, b) => Number(Boolean(a.texts?.length)) - Number(Boolean(b.texts?.length)));
   return { trails: trails.map(toPointerOnly), tags: tags.map(toPointerOnly) };
+}
+
+function getWireKey({ from, to }: FlightView): string {
+  return [from, to].sort().join();
+}
+
+function listRestingTags(context: RingContext, { flight, route }: PlacedFlight): Mark[] {
+  const text = getMessageLabel(context, flight);
+  // Shortened words would say less than the terminal and the log do by now.
+  if (text === '' || text.includes('…')) return [];
+  const item = { ...describeFlight(flight, true), id: `${flight.id} words`, text };
+  const places = RESTING_SHIFTS.flatMap((shift) =>
+    RESTING_PLACES.map((share) => {
+      const at = getRoutePosition(route, share);
+      return { ...at, x: at.x + shift * context.fontSize };
+    }),
+  );
+  const message = { ...item, kind: getKind(flight), tone: getTone(flight) };
+  return places
+    .map((at) => createMessageMark(message, at, context.fontSize))
+    .filter((tag) => containsArea(context.bounds, tag));
 }
 
 /** Keyboard users reach a message's events on the timeline. */
@@ -182,8 +214,6 @@ export function layoutFlight(
     );
   if (flight.dropped !== null)
     return [createDroppedMark(item, getRoutePosition(route, progress), fontSize)];
-  const isResponse = flight.type.endsWith('Resp') || flight.type === 'Response';
-  const kind = flight.reject ? 'rejected' : isResponse ? 'response' : 'request';
   // A tag with text stays between the two ends, so that it covers neither name.
   const inset =
     text === ''
@@ -194,7 +224,7 @@ export function layoutFlight(
         );
   const at = getRoutePosition(route, Math.min(cutAt ?? 1, inset + progress * (1 - 2 * inset)));
   const centered = createMessageMark(
-    { ...item, text, kind, tone: getTone(flight) },
+    { ...item, text, kind: getKind(flight), tone: getTone(flight) },
     at,
     text === '' ? 1.2 * fontSize : fontSize,
   );
@@ -215,6 +245,11 @@ export function createDroppedMark(item: KitItem, at: Point, fontSize: number): M
   ];
   const mark = createKitMark('message', item, 'fail', centerArea(at, 2 * r), { parts });
   return { ...mark, className: `${mark.className} dropped` };
+}
+
+function getKind({ type, reject }: FlightView): MessageItem['kind'] {
+  if (reject) return 'rejected';
+  return type.endsWith('Resp') || type === 'Response' ? 'response' : 'request';
 }
 
 function getTone({ from }: FlightView): MessageItem['tone'] {
@@ -262,86 +297,4 @@ function layoutCrowd(context: RingContext, flights: readonly PlacedFlight[]): Ma
     createKitMark('message', { id: 'crowd' }, 'etcd', area(0, 0, 0, 0), { parts }),
     ...counts,
   ];
-}
-
-/** What a message says, in plain words; '' for a routine one. */
-function getStageLabel(context: RingContext, flight: FlightView): string {
-  const {
-    texts: { messages },
-    fontSize,
-  } = context;
-  const { type, label, reject } = flight;
-  switch (type) {
-    case 'PreVote':
-      return messages.preVote;
-    case 'Vote':
-      return messages.vote;
-    case 'PreVoteResp':
-      return reject ? messages.no : messages.wouldVote;
-    case 'VoteResp':
-      return reject ? messages.no : messages.yes;
-    case 'App':
-      return getAppendLabel(context, flight);
-    case 'AppResp':
-      return !reject && isNewsToLeader(context, flight) ? messages.stored : '';
-    default:
-      return /Heartbeat|Dial|.Resp/.test(type) ? '' : shortenKey(label, fontSize, 9 * fontSize);
-  }
-}
-
-function getAppendLabel(context: RingContext, { from, to, label }: FlightView): string {
-  const { members, texts, fontSize, subjects } = context;
-  const sender = members.find(({ id }) => id === from);
-  const receiver = members.find(({ id }) => id === to);
-  if (receiver?.status === 'running' && `etcd/${receiver.lead}` !== from)
-    return texts.messages.leads;
-  if (receiver?.status === 'stopped' || label === '') return '';
-  const index = /^(?:commit=|empty )(\d+)$/.exec(label)?.[1];
-  if (index !== undefined && isRoutineEntry(context, sender, Number(index))) return '';
-  if (label.startsWith('commit=')) return texts.messages.committed;
-  // Kubernetes writes in transactions all the time, which is routine while a touch is played.
-  if (label.startsWith('txn ')) return subjects ? '' : texts.messages.store('txn');
-  if (label.startsWith('empty ')) return texts.messages.store(label.slice('empty '.length));
-  return texts.messages.store(shortenKey(label, fontSize, 7 * fontSize));
-}
-
-/** A follower also acknowledges an append that brought it no entry. */
-function isNewsToLeader(context: RingContext, { from, to }: FlightView): boolean {
-  const { members } = context;
-  const [sender, leader] = [from, to].map((end) => members.find(({ id }) => id === end));
-  const known = leader?.progress.find(({ name }) => name === sender?.name);
-  const stored = sender?.durable ?? 0;
-  return known !== undefined && known.match < stored && !isRoutineEntry(context, sender, stored);
-}
-
-/** What a lesson's layers say about a message; '' for a routine one. */
-function getLessonLabel({ show, texts: { figure } }: RingContext, flight: FlightView): string {
-  const { type, label, term, reject } = flight;
-  if (show.has('voters')) return '';
-  switch (type) {
-    case 'Vote':
-      return figure.voteRequest;
-    case 'VoteResp':
-      return reject ? figure.no : figure.yes;
-    case 'PreVote':
-      return show.has('preVote') ? figure.preVoteRequest : '';
-    case 'ReadIndex':
-      return type;
-    case 'AppResp':
-      if (show.has('logs') || show.has('entries')) return reject ? '' : figure.saved;
-      return show.has('ownTerms') ? figure.term(term) : '';
-    case 'App':
-    case 'Prop':
-      if (label.includes('=') && !label.startsWith('commit=')) return label;
-      if (show.has('logs') && label.startsWith('commit=')) return figure.committed;
-      return show.has('terms') ? figure.term(term) : '';
-    case 'Request':
-      if (label.startsWith('put ')) return label.slice('put '.length);
-      if (show.has('leases')) return label.includes('grant') ? `${figure.lease}?` : figure.renew;
-      return `${label.slice('get '.length)}?`;
-    case 'Response':
-      return reject ? '' : label === 'OK' ? figure.ok : label;
-    default:
-      return '';
-  }
 }

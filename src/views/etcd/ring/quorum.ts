@@ -11,6 +11,7 @@ import type { Mark } from '../../../viz/marks';
 import { placeLabel } from '../../../viz/placeLabel';
 import { centerArea, getPointBetween } from '../../hosts/ringGeometry';
 import { getBestReach } from '../raftWorld';
+import type { CaptionArea } from './captionLines';
 import { createRegionMark, getRegionRadius } from './links';
 import type { RingContext } from './ringContext';
 
@@ -70,7 +71,7 @@ export function layoutMajority(
 }
 
 /** One slot for each vote, in an upper corner. Rival candidates get a corner each. */
-export function layoutVotes(context: RingContext): Mark[] {
+export function layoutVotes(context: RingContext, firstCaption: CaptionArea | undefined): Mark[] {
   const {
     world: { election },
     members,
@@ -84,7 +85,8 @@ export function layoutVotes(context: RingContext): Mark[] {
   const { voterCount, needed } = election;
   const hasRivals = show.has('rivals');
   const rows = election.candidates.slice(hasRivals ? -2 : -1);
-  const pitch = Math.min(2.6 * fontSize, (bounds.width / 2 - reach - fontSize / 2) / voterCount);
+  const taken = firstCaption?.isAbove ? firstCaption.width / 2 : reach + fontSize / 2;
+  const pitch = Math.min(2.6 * fontSize, (bounds.width / 2 - taken) / voterCount);
   return rows.flatMap(({ name, votes, isWon }, row) => {
     const x = row < rows.length - 1 ? bounds.x : bounds.x + bounds.width - voterCount * pitch;
     const y = bounds.y + 0.03 * bounds.height + 1.7 * fontSize;

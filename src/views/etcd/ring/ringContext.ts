@@ -47,7 +47,6 @@ export interface RingInput
   readonly users?: { readonly verdict: UsersVerdict; readonly lang: Lang } | undefined;
   readonly isProjector?: boolean;
   readonly leases?: LeasesView | undefined;
-  /** The members and clients that differ in the compared branch. */
   /** Heartbeats would flash too fast, so a steady bar replaces them. */
   readonly collapsesHeartbeats?: boolean;
   readonly canCut?: boolean;
@@ -68,6 +67,11 @@ export interface RingRequest
   readonly everShows: (layer: string) => boolean;
   /** The ring has few members and no settings, so its members can be larger. */
   readonly isRoomy?: boolean;
+  /**
+   * The room for a terminal above an upright ring, in font sizes. The first member's caption is then
+   * beside it, and the others are below their members.
+   */
+  readonly terminalHeight?: number | undefined;
 }
 
 export interface RingGeometry {
@@ -77,12 +81,10 @@ export interface RingGeometry {
   readonly center: Point;
   /** The ring's positions. A membership lesson has one for the member that will join. */
   readonly slots: readonly Point[];
-  /** From a member's center to its first row of entries. */
+  /** The radius of a member's dial. */
   readonly reach: number;
-  /** Members are on discs, with captions outside the ring. Otherwise the ring is compact. */
-  readonly hasCaptions: boolean;
-  /** The height reserved for a member's entries and disk. */
-  readonly stackHeight: number;
+  /** The picture is narrow, so captions are above and below the members. */
+  readonly isUpright: boolean;
 }
 
 export interface RingContext extends RingInput, RingGeometry, Pick<RingRequest, 'everShows'> {
@@ -111,8 +113,6 @@ export interface RingParts {
   readonly counts: readonly Mark[];
 }
 
-/** The height of a row of entries with its gap, in font sizes. */
-export const ROW_PITCH = 1.85;
 const MEMBERSHIP_SLOTS = 4;
 
 /** A plain ring in a Kubernetes cluster hides the settings and Kubernetes' own writes. */

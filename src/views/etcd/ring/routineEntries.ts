@@ -28,7 +28,7 @@ export function isRoutineEntry(
   const { show, isPlain, subjects } = context;
   if (isSparse(context) && holder)
     return !listShownEntries(context, holder).some((cell) => cell.index === index);
-  const isNarrated = show.has('details') && (isPlain === true || subjects !== undefined);
+  const isNarrated = !show.has('details') || isPlain === true || subjects !== undefined;
   return isNarrated && holder?.log.find((cell) => cell.index === index)?.kind === 'empty';
 }
 

@@ -3,22 +3,26 @@
  * has the positions (raftStage.ts), and `scene` what may be shown (raftScene.ts).
  */
 
-import { area, getCenter } from '../../../viz/geometry';
+import { getCenter } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createLinkMark } from '../../../viz/kit/link';
-import { measureLogEntry } from '../../../viz/kit/member';
 import type { Mark } from '../../../viz/marks';
-import { CAPTION_LINE_HEIGHT, type CaptionArea, layoutRoleCaption } from '../../etcd/ring/captions';
+import {
+  CAPTION_LINE_HEIGHT,
+  type CaptionArea,
+  type CaptionStyle,
+  layoutLogEnd,
+  layoutRole,
+  stackLines,
+} from '../../etcd/ring/captionLines';
 import { createTerminal } from '../../etcd/ring/clients';
-import { placeEntryRows } from '../../etcd/ring/entries';
 import { createDial, createRingMember } from '../../etcd/ring/members';
-import { createEntryCell, describeSceneMember, layoutLogs } from './raftLogs';
+import { describeEntry, describeSceneMember, layoutLogs } from './raftLogs';
 import { findLastWrite, isHarmed } from './raftScene';
 import type { RaftStage, StagedMember } from './raftStage';
 import { layoutWireMessages, layoutWires } from './raftWires';
 
 export const CLIENTS_KEY = 'clients';
-const GAP = 6;
 
 export function layoutRaftStage(stage: RaftStage, isStudents: boolean): Mark[] {
   const { scene, shownData, members, getPlace } = stage;
@@ -42,61 +46,55 @@ export function layoutRaftStage(stage: RaftStage, isStudents: boolean): Mark[] {
 }
 
 function layoutMember(stage: RaftStage, member: StagedMember, isStudents: boolean): Mark[] {
-  const { scene, texts, ringTexts, fontSize, hasCaptions } = stage;
+  const { scene, texts, ringTexts, fontSize } = stage;
   const { name, role, term } = member;
   const isOwn = name === scene.you;
   const item = { id: `member/${name}`, name, ...describeSceneMember(stage, member) };
-  const note = role === 'unknown' ? '?' : role === 'down' ? '' : ringTexts.figure.term(term);
-  const dial = hasCaptions ? createDial(stage, isOwn) : [];
-  const cylinder = createRingMember(stage, { ...item, note }, member, dial);
-  const box = isOwn ? placeOwnCaption(stage, member) : member.caption;
+  const cylinder = createRingMember(stage, item, member, createDial(stage, isOwn));
+  const box = isOwn ? widenOwnCaption(stage, member.caption) : member.caption;
   const ownTitle = `${isStudents ? texts.you : 'etcd'}: ${texts.roles[role]}`;
   const facts = {
-    ...{ id: `role/${name}`, name, term, appearance: item.appearance, tone: item.tone },
+    ...{ id: `role/${name}`, term, appearance: item.appearance, tone: item.tone },
     status: role === 'down' ? 'stopped' : 'running',
     title: isOwn ? ownTitle : role === 'unknown' ? texts.roles.unknown : undefined,
-    hidesTerm: !hasCaptions || role === 'unknown' || role === 'down',
+    hidesTerm: role === 'unknown' || role === 'down',
   } as const;
-  const caption = box ? layoutRoleCaption(facts, box, { fontSize, texts: ringTexts }) : [];
-  const value = layoutValue(stage, member);
-  const tally = isOwn && box ? layoutTally(stage, box, hasCaptions ? value[0] : undefined) : [];
-  return [cylinder, ...caption, ...value, ...tally];
+  const style = { fontSize, texts: ringTexts, width: box.width };
+  const lines = [
+    layoutRole(facts, style),
+    layoutLastWrite(stage, member, style),
+    isOwn ? layoutTally(stage) : [],
+  ].filter((line) => line.length > 0);
+  return [cylinder, ...stackLines(lines, box, fontSize)];
 }
 
-/** The played member has a caption even in a narrow ring, and it may reach the ring's edge. */
-function placeOwnCaption({ bounds, size, fontSize }: RaftStage, own: StagedMember): CaptionArea {
-  const height = CAPTION_LINE_HEIGHT * fontSize;
-  const { x, y } = own.caption ?? { x: own.x + size / 2 + 2 * GAP, y: own.y - size / 2 };
-  return { ...area(x, y, bounds.width - x, height), alignment: 0 };
+/** The played member's caption may reach the ring's edge, and has a line more for the tally. */
+function widenOwnCaption({ bounds, fontSize, reach }: RaftStage, box: CaptionArea): CaptionArea {
+  // A level has no handles on its members that the caption would have to clear.
+  const x = bounds.width / 2 + reach + fontSize / 2;
+  return {
+    ...box,
+    x,
+    width: bounds.width - x,
+    height: box.height + CAPTION_LINE_HEIGHT * fontSize,
+  };
 }
 
-/** The member's latest write. */
-function layoutValue(stage: RaftStage, member: StagedMember): Mark[] {
-  const { scene, shownData, texts, fontSize } = stage;
+function layoutLastWrite(stage: RaftStage, member: StagedMember, style: CaptionStyle): Mark[] {
+  const { scene, shownData, texts } = stage;
   const entry = findLastWrite(member.log);
   if (shownData !== 'values' || (entry === undefined && scene.isVeiled)) return [];
   const text = entry?.write ?? texts.empty;
-  const { width, height } = measureLogEntry(text, fontSize);
-  const { getLeft, getY } = placeEntryRows(
-    stage,
-    member,
-    member.caption,
-    member.name === scene.you,
-  );
-  const cell = { id: `value/${member.name}`, member, entry, text };
-  return [createEntryCell(stage, cell, area(getLeft(width), getY(0), width, height), fontSize)];
+  const cell = describeEntry(stage, { id: `value/${member.name}`, member, entry, text });
+  return layoutLogEnd(member.name, [cell], style);
 }
 
 /** How many members have stored the write, or have confirmed the leader. */
-function layoutTally(stage: RaftStage, caption: CaptionArea, value: Mark | undefined): Mark[] {
-  const { scene, texts, fontSize } = stage;
+function layoutTally({ scene, texts, fontSize }: RaftStage): Mark[] {
   if (scene.round === null) return [];
   const text = texts.tally[scene.round.kind](scene.round.acks.length, scene.members.length);
   const item = { id: 'tally', label: texts.tallyLabel, text, style: 'strong tone' };
-  const at = value
-    ? { x: value.x + value.width + GAP, y: getCenter(value).y }
-    : { x: caption.x, y: caption.y + 1.5 * caption.height };
-  return [createLabelMark({ ...item, tone: 'etcd' }, at, fontSize)];
+  return [createLabelMark({ ...item, tone: 'etcd' }, { x: 0, y: 0 }, fontSize)];
 }
 
 /** The first lost write or stale read, or else the latest request. */

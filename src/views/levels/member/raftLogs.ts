@@ -6,19 +6,19 @@
 import { range } from 'd3-array';
 import type { PictureEntry } from '../../../scenario/levels/roles/member';
 import type { MemberAppearance } from '../../../sim/control-plane/etcd/viewTypes';
-import { type Area, getCenter } from '../../../viz/geometry';
+import { getCenter } from '../../../viz/geometry';
 import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
-import { createLogEntryMark } from '../../../viz/kit/member';
 import type { Mark, Tone } from '../../../viz/marks';
 import {
   createColumnHeader,
   createRowHeader,
+  createTermCell,
   getCellArea,
   LOG_TABLE,
   layoutIndexes,
 } from '../../etcd/logTable';
-import { strikeOut } from '../../etcd/ring/entries';
+import { type Cell, createCell } from '../../etcd/ring/captionLines';
 import type { RaftScene, SceneMember } from './raftScene';
 import { LEGEND_HEIGHT, type RaftStage } from './raftStage';
 
@@ -54,27 +54,24 @@ export function describeSceneMember(
 }
 
 /** A lost write is struck through, and a value that was read too late is marked as stale. */
-export function createEntryCell(
+export function describeEntry(
   { scene, texts }: RaftStage,
   { id, member, entry, text }: EntryCell,
-  bounds: Area,
-  fontSize: number,
-): Mark {
+): Cell {
   if (entry === undefined) {
     const label = scene.isVeiled ? texts.hiddenEntryLabel : texts.emptyLabel(member.name);
-    return createLogEntryMark({ id, label, text, state: 'inactive' }, bounds, fontSize);
+    return { id, label, text, state: 'inactive' };
   }
   const result = findResult(scene, entry);
   const isCommitted = entry.index <= member.commit;
-  const item = {
+  return {
     id,
     text: result === 'lost' ? entry.write : text,
     label: `${member.name}: ${texts.entryLabel(entry.index, entry.term, isCommitted)}`,
     state: isCommitted ? 'committed' : 'uncommitted',
-    tone: result === 'lost' ? 'fail' : (result ?? 'etcd'),
-  } as const;
-  const mark = createLogEntryMark(item, bounds, fontSize);
-  return result === 'lost' ? strikeOut(mark) : mark;
+    tone: result === 'stale' ? 'stale' : 'etcd',
+    isLost: result === 'lost',
+  };
 }
 
 function findResult(
@@ -104,8 +101,11 @@ export function layoutLogs(stage: RaftStage): Mark[] {
     const cells = range(columns.from, getLastIndex(member) + 1).map((index) => {
       const entry = log.find((other) => other.index === index);
       const id = `entry/${name}/${index}/${entry?.term ?? 0}`;
-      const cell = { id, member, entry, text: String(entry?.term ?? '?') };
-      const mark = createEntryCell(stage, cell, getCellArea(columns, index, getY(row)), fontSize);
+      const cell = describeEntry(stage, { id, member, entry, text: String(entry?.term ?? '?') });
+      const box = getCellArea(columns, index, getY(row));
+      const mark = entry
+        ? createTermCell(cell, entry.term, box, fontSize)
+        : createCell(cell, box, fontSize);
       if (name !== you || leaderRow < 0) return mark;
       // The played member's entries come from the leader's row.
       const { x, y } = getCenter(getCellArea(columns, index, getY(leaderRow)));

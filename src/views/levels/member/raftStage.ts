@@ -9,7 +9,7 @@ import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
 import { LOG_TABLE } from '../../etcd/logTable';
 import { type RaftTexts, raftTexts } from '../../etcd/raftTexts';
 import { measureRing } from '../../etcd/ring/arrangeRing';
-import type { CaptionArea } from '../../etcd/ring/captions';
+import type { CaptionArea } from '../../etcd/ring/captionLines';
 import type { RingGeometry } from '../../etcd/ring/ringContext';
 import type { LevelCanvas } from '../roleView';
 import { type MemberLevelTexts, memberLevelTexts } from './memberTexts';
@@ -18,12 +18,13 @@ import type { RaftScene, SceneMember, ShownData } from './raftScene';
 /** The height of the line under the table of logs that says how to read it. */
 export const LEGEND_HEIGHT = 16;
 const LOGS = { width: 270, gap: 8 };
-/** In a higher area, the ring would give up its captions. */
+/** In a higher area, the ring would be upright. */
 const MAX_HEIGHT_SHARE = 0.6;
+/** In font sizes: how far a ring of many members moves down to clear the clients' terminal. */
+const TERMINAL_HEIGHT = 2.4;
 
 export interface StagedMember extends SceneMember, Point {
-  /** Absent in a narrow ring. */
-  readonly caption: CaptionArea | undefined;
+  readonly caption: CaptionArea;
 }
 
 export interface RaftStage extends RingGeometry {
@@ -50,13 +51,14 @@ export function createRaftStage(
     bounds,
     count,
     minFontSize: BASE_FONT_SIZE,
+    terminalHeight: count > 3 ? TERMINAL_HEIGHT : 0,
     everShows: (layer) => layer === 'values' && shownData === 'values',
   });
   const { slots, center } = geometry;
   const captions = placeCaptions(slots);
   const first = scene.members.findIndex(({ name }) => name === scene.you);
   const members = [...scene.members.slice(first), ...scene.members.slice(0, first)].map(
-    (member, i) => ({ ...member, ...(slots[i] ?? center), caption: captions[i] }),
+    (member, i) => ({ ...member, ...(slots[i] ?? center), caption: captions[i] as CaptionArea }),
   );
   return {
     ...geometry,

@@ -8,7 +8,7 @@ import { raftTexts } from '../../../../../src/views/etcd/raftTexts';
 import { readRaftWorld } from '../../../../../src/views/etcd/raftWorld';
 import { layoutRing } from '../../../../../src/views/etcd/ring/layoutEtcdRing';
 import { getFigureBounds } from '../../../../../src/viz/figureStage';
-import { area, containsArea, getCenter } from '../../../../../src/viz/geometry';
+import { area, areasOverlap, containsArea, getCenter } from '../../../../../src/viz/geometry';
 import type { Mark } from '../../../../../src/viz/marks';
 import { buildScene } from '../../../../../src/worker/lessons/scene';
 import { LEAD_IN_MS, ScenePlayback } from '../../../../../src/worker/lessons/sceneTiming';
@@ -186,7 +186,7 @@ describe("a member's entry", () => {
 
   test('is what clients have written, with an uncommitted value after the committed one', () => {
     expect(getEntries('quorum-loss', 3)).toEqual(['x=1 (x=2)', 'x=1', 'x=1']);
-    expect(getEntries('quorum-loss', 9)).toEqual(['x=2', 'x=2', 'x=1']);
+    expect(getEntries('quorum-loss', 9)).toEqual(['x=1 x=2', 'x=1 x=2', 'x=1']);
   });
 });
 
@@ -313,17 +313,39 @@ test("no client's link crosses the name in the ring's center", () => {
   }
 });
 
-test('a wide picture has the home page’s captions, with only what the step shows', () => {
+test('a picture of any width has the home page’s captions, with only what the step shows', () => {
   const getCaptions = (id: string, step: number, stage = DESKTOP) =>
     pick(openCommandStep(id, step)(stage), /^etcd\/e\d (role|term)$/).map(getText);
   expect(getCaptions(ELECTION, 1)).toEqual(Array(5).fill('Follower'));
   expect(getCaptions(ELECTION, 5).slice(0, 4)).toEqual(['Follower', 'term 1', 'Leader', 'term 1']);
   expect(getCaptions('etc-to-etcd.9e32acde', 1)).toEqual([]);
-  expect(getCaptions(ELECTION, 5, PHONE)).toEqual([]);
+  expect(getCaptions(ELECTION, 5, PHONE)).toEqual(getCaptions(ELECTION, 5));
 });
 
-test('a member’s timer is drawn only with its layer', () => {
-  const countArcs = (step: number) =>
-    pick(openCommandStep(ELECTION, step)(), /^etcd\/e1$/)[0].parts.length;
-  expect(countArcs(2)).toBe(countArcs(1) + 1);
+test('a follower’s timer is drawn in every step, except in a lesson about copies', () => {
+  const hasArc = (id: string, step: number) =>
+    pick(openCommandStep(id, step)(PHONE), /^etcd\/e3$/)[0].parts.some(
+      ({ stroke, strokeWidth }, i) => i === 1 && stroke === 'tone' && strokeWidth > 2,
+    );
+  expect([1, 2, 3].map((step) => hasArc('first-election', step))).toEqual([true, true, true]);
+  expect(hasArc('lease-expires', 1)).toBe(false);
+});
+
+test.each([
+  [3, ['Store x=1', '✓ Stored']],
+  [5, ['Store x=1', 'Committed']],
+])('a message keeps the stage’s words after it has arrived: step %i', (step, words) => {
+  for (const stage of [DESKTOP, PHONE]) {
+    const marks = openCommandStep('log-replication', step)(stage);
+    const messages = marks.filter(({ className }) => className.includes('kit-message'));
+    expect(messages.map(getText)).toEqual(words);
+  }
+});
+
+test('no message covers a client on a phone', () => {
+  const marks = openCommandStep('quorum-loss', 5)(PHONE);
+  const messages = marks.filter(({ className }) => className.includes('kit-message'));
+  expect(messages.map(getText)).toEqual(['get x', 'get x']);
+  for (const client of pick(marks, CLIENTS))
+    expect(messages.filter((message) => areasOverlap(message, client))).toEqual([]);
 });
