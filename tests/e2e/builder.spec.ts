@@ -101,7 +101,6 @@ test('a run can be forked, edited in form and text, and run, and the draft is ke
   await write(mine('{ members: 5, preVote: false }'));
   await members.fill('12');
   await expect(page.locator('.bd-problems li')).toHaveText(/^Line 7.*1 to 9/);
-  await expect(page.locator('.bd-sketch')).toContainText('5 members');
   await members.fill('1');
   expect((await downloadFile(page, 'Download')).toString()).toBe(
     mine('{ members: 1, preVote: false }'),

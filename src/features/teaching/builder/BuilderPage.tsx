@@ -28,7 +28,6 @@ import { isManifestText } from '../../tools/manifests/documents';
 import { addRunToSource } from '../../tools/share/runAsFile';
 import { useBuilderTexts } from './builderTexts';
 import { ClusterForm } from './ClusterForm';
-import { ClusterSketch } from './ClusterSketch';
 import {
   addManifests,
   createBlankDraft,
@@ -202,16 +201,13 @@ function DraftEditor({ draft, hasLesson, hasLab }: DraftEditorProps) {
           isStale={problems.length > 0 && scenario !== null}
           cluster={
             <div className="bd-left">
-              <div className="bd-scroll">
-                <ClusterForm
-                  key={draftKey}
-                  draftDocument={lastDocument ?? {}}
-                  isLocked={draftDocument === null}
-                  problems={draftDocument === null ? NO_PROBLEMS : problems}
-                  onChange={applyChanges}
-                />
-              </div>
-              <ClusterSketch scenario={scenario} isStale={problems.length > 0} />
+              <ClusterForm
+                key={draftKey}
+                draftDocument={lastDocument ?? {}}
+                isLocked={draftDocument === null}
+                problems={draftDocument === null ? NO_PROBLEMS : problems}
+                onChange={applyChanges}
+              />
             </div>
           }
         />

@@ -119,17 +119,8 @@ const en = {
   removeNode: (name: string) => `Remove ${name}`,
   moreNodes: (count: number) => `and ${count} more`,
   formatHint: (example: string) => `write it as ${example}`,
-  preview: 'What will run',
   lastValid: 'Last valid version',
   noPreview: 'Fix the problems to see a preview.',
-  quorum: (members: number, spare: number) =>
-    `${members === 1 ? '1 member' : `${members} members`}, ${spare === 0 ? 'none' : spare} may fail`,
-  totals: (nodes: number, cpu: string, memory: string) =>
-    `${nodes === 1 ? '1 node' : `${nodes} nodes`}, ${cpu} CPU, ${memory} GiB`,
-  objectsAndActions: (objects: number, actions: number) =>
-    `${objects === 1 ? '1 object' : `${objects} objects`}, ${actions === 1 ? '1 action' : `${actions} actions`} on the timeline`,
-  tainted: 'tainted',
-  controlPlane: 'Control plane',
 };
 
 const ko: typeof en = {
@@ -224,15 +215,8 @@ const ko: typeof en = {
   removeNode: (name) => `${name} 삭제`,
   moreNodes: (count) => `외 ${count}개`,
   formatHint: (example) => `${example} 형식으로 써 주세요`,
-  preview: '실행될 클러스터',
   lastValid: '문제가 생기기 전의 모습',
   noPreview: '문제를 고치면 여기에 보여요.',
-  quorum: (members, spare) =>
-    `멤버 ${members}개, ${spare === 0 ? '하나도 멈추면 안 돼요' : `${spare}개까지 멈춰도 돼요`}`,
-  totals: (nodes, cpu, memory) => `노드 ${nodes}개, CPU ${cpu}개, ${memory} GiB`,
-  objectsAndActions: (objects, actions) => `오브젝트 ${objects}개, 타임라인의 동작 ${actions}개`,
-  tainted: '테인트',
-  controlPlane: '컨트롤 플레인',
 };
 
 export function useBuilderTexts(): typeof en {
