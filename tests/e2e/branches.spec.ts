@@ -221,8 +221,7 @@ test("a member's actions, the rules and the branches work by keyboard", async ({
   await expect(page.locator('.entity-actions')).toBeFocused();
   await page.getByTitle('Change', { exact: true }).press('Enter');
   await expect(page.locator('[data-item="write"]')).toBeFocused();
-  for (const key of ['ArrowDown', 'ArrowDown', 'ArrowDown', 'Enter'])
-    await page.keyboard.press(key);
+  for (const key of ['ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
   await expect(page.locator('[data-rule="ownTermCommit"] input')).toBeFocused();
   await page.keyboard.press('Space');
   await expect(page.locator('.quorum-indicator')).toContainText('ownTermCommit');

@@ -3,19 +3,14 @@
 import type { FormEvent } from 'react';
 import { useId, useState } from 'react';
 import { CLIENT_TIMEOUT_MICROS } from '../../../actions/definition';
-import type { Action } from '../../../actions/registry';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
-import { getQuorumSize } from '../../../sim/base/network/quorumSize';
 import { VIEWER_CLIENT } from '../../../sim/clients/etcdctl/types';
-import { getAddedMembers } from '../../../sim/control-plane/etcd/metadata';
 import type { RuleName } from '../../../sim/control-plane/etcd/types';
 import type { InvariantStatusView } from '../../../sim/control-plane/etcd/viewTypes';
 import type { Consistency } from '../../../sim/kube/etcd-api/messages';
 import { getActionObstacle } from '../../../store/actionSelectors';
-import { getMembers, getNextMemberName, getVoters } from '../../../store/selectors';
 import type { State } from '../../../store/store';
 import { actionTexts } from './texts';
-import { usePresentObjects } from './usePresentObjects';
 import { useTargetMember } from './useTarget';
 import {
   MAX_KEY_CHARS,
@@ -29,86 +24,8 @@ import {
 export const ETCD_FORMS = {
   write: WriteForm,
   read: ReadForm,
-  members: MembersMenu,
   rules: RulesMenu,
 };
-
-/**
- * Lists etcd's members, with buttons to add, promote and remove them one change at a time, as Raft
- * requires.
- */
-function MembersMenu({ onDone }: { onDone: () => void }) {
-  const isStrict = useOrreryState(
-    ({ run }) => run?.input.scenario.cluster.etcd.strictReconfigCheck,
-  );
-  const labels = actionTexts[useOrreryState(({ view }) => view.lang)];
-  const { session } = useOrrery();
-  const obstacle = useOrreryState(getActionObstacle);
-  const objects = usePresentObjects();
-  const run = useOrreryState((state) => state.run);
-  const allMembers = getMembers(objects);
-  const members = allMembers.filter(({ membership }) => membership !== 'none');
-  const voterCount = getVoters(members).length;
-  const scriptedActions = run?.input.scenario.timeline.map(({ action }) => action) ?? [];
-  const name = getNextMemberName([
-    ...allMembers.map((member) => member.name),
-    ...getAddedMembers(scriptedActions),
-  ]);
-  const isDisabled = obstacle !== 'none';
-  const renderButton = (label: string, ariaLabel: string, action: Action) => (
-    <button
-      type="button"
-      className="btn"
-      aria-label={ariaLabel}
-      disabled={isDisabled}
-      onClick={() => {
-        void session.act([action]);
-        onDone();
-      }}
-    >
-      {label}
-    </button>
-  );
-  return (
-    <div className="members-sheet">
-      <p className="hint-text">
-        {isDisabled
-          ? labels.obstacle[obstacle]
-          : labels.voters(voterCount, getQuorumSize(voterCount))}
-      </p>
-      <ul className="member-rows">
-        {members.map((member) => (
-          <li key={member.id}>
-            <b>{member.name}</b>
-            <span>{labels.membership[member.membership]}</span>
-            {member.membership === 'learner' &&
-              renderButton(labels.promote, labels.memberAction(labels.promote, member.name), {
-                do: 'promote',
-                member: member.name,
-              })}
-            {renderButton(labels.remove, labels.memberAction(labels.remove, member.name), {
-              do: 'removeMember',
-              member: member.name,
-            })}
-          </li>
-        ))}
-      </ul>
-      {isStrict && <p className="hint-text">{labels.strictReconfigHint}</p>}
-      <div className="sheet-foot">
-        {renderButton(labels.addVoter(name), labels.addVoter(name), {
-          do: 'addMember',
-          member: name,
-          learner: false,
-        })}
-        {renderButton(labels.addLearner(name), labels.addLearner(name), {
-          do: 'addMember',
-          member: name,
-          learner: true,
-        })}
-      </div>
-    </div>
-  );
-}
 
 const RULES: readonly RuleName[] = [
   'ownTermCommit',

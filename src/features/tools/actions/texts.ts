@@ -11,7 +11,6 @@ interface ActionTexts {
   readonly obstacle: Readonly<Record<Exclude<ActionObstacle, 'none'>, string>>;
   readonly write: string;
   readonly read: string;
-  readonly members: string;
   readonly rules: string;
   readonly key: string;
   readonly value: string;
@@ -25,14 +24,6 @@ interface ActionTexts {
   readonly keyRequired: string;
   readonly keyTooLong: string;
   readonly timeoutNote: string;
-  readonly voters: (count: number, needed: number) => string;
-  readonly membership: Readonly<Record<'voter' | 'learner' | 'outgoing' | 'none', string>>;
-  readonly addVoter: (name: string) => string;
-  readonly addLearner: (name: string) => string;
-  readonly strictReconfigHint: string;
-  readonly promote: string;
-  readonly remove: string;
-  readonly memberAction: (action: string, name: string) => string;
   readonly rulesHint: string;
   readonly rule: Readonly<Record<RuleName, string>>;
 }
@@ -45,7 +36,6 @@ const en: ActionTexts = {
   },
   write: 'Write',
   read: 'Read',
-  members: 'Members',
   rules: 'Rules',
   key: 'Key',
   value: 'Value',
@@ -66,14 +56,6 @@ const en: ActionTexts = {
   keyRequired: 'Write a key, for instance x.',
   keyTooLong: 'A key has at most 256 characters. Shorten it.',
   timeoutNote: 'The request times out after 5 s.',
-  voters: (count, needed) => `${count} voters, a majority is ${needed}`,
-  membership: { voter: 'voter', learner: 'learner', outgoing: 'leaving', none: 'not a member' },
-  addVoter: (name) => `Add voter ${name}`,
-  addLearner: (name) => `Add learner ${name}`,
-  strictReconfigHint: 'etcd adds no member until all voters have been connected for 5 s.',
-  promote: 'Promote',
-  remove: 'Remove',
-  memberAction: (action, name) => `${action} ${name}`,
   rulesHint:
     'A change applies to all members. Raft needs the first three rules: turn one off and see what breaks.',
   rule: RULE_TEXTS.en,
@@ -87,7 +69,6 @@ const ko: ActionTexts = {
   },
   write: '쓰기',
   read: '읽기',
-  members: '멤버',
   rules: '규칙',
   key: '키',
   value: '값',
@@ -107,14 +88,6 @@ const ko: ActionTexts = {
   keyRequired: '키를 적어 주세요. 예: x',
   keyTooLong: '키는 256자까지예요. 줄여 주세요.',
   timeoutNote: '5초 동안 응답이 없으면 타임아웃돼요.',
-  voters: (count, needed) => `투표 멤버 ${count}, 과반수 ${needed}`,
-  membership: { voter: '투표 멤버', learner: '러너', outgoing: '나가는 중', none: '멤버 아님' },
-  addVoter: (name) => `투표 멤버 ${name} 추가`,
-  addLearner: (name) => `러너 ${name} 추가`,
-  strictReconfigHint: '투표 멤버가 모두 5초 이상 연결돼 있어야 추가할 수 있어요.',
-  promote: '승격',
-  remove: '제거',
-  memberAction: (action, name) => `${name} ${action}`,
   rulesHint:
     '모든 멤버에서 한꺼번에 바뀌어요. 앞의 셋 중 하나라도 끄면 더는 Raft가 아니에요. 무엇이 깨지는지 보세요.',
   rule: RULE_TEXTS.ko,

@@ -122,32 +122,6 @@ describe('acting on a member', () => {
   });
 });
 
-test('the Members menu adds a learner, promotes it and removes it', async () => {
-  // Any earlier, etcd refuses because its members have not been connected for long enough.
-  const app = await mountApp(CONTROLS, '#/s/disaster?lang=en&t=25s&f=etcd/e2', 'disaster');
-  const openMenu = async () => {
-    (await app.find('summary', 'Change')).click();
-    (await app.find('[data-item="members"]')).click();
-  };
-  async function clickMenuButton(name: string): Promise<void> {
-    await openMenu();
-    await clickAndWait(app, '.menu-sheet button', name);
-  }
-  await clickMenuButton('Add learner e4');
-  // The learner has to start and catch up.
-  await advanceBy(app, 1_500_000);
-  expect(getMember(app, 'e4').membership).toBe('learner');
-  await clickMenuButton('Promote e4');
-  await advanceBy(app, 200_000);
-  expect(getMember(app, 'e4').membership).toBe('voter');
-  await clickMenuButton('Remove e4');
-  await advanceBy(app, 200_000);
-  expect(getMember(app, 'e2').progress).toHaveLength(2);
-  await openMenu();
-  await app.find('.menu-sheet button', 'Add voter e5');
-  expect(app.container.querySelectorAll('.member-rows li')).toHaveLength(3);
-});
-
 test('a branch beyond the fourth replaces the oldest, with a notice', async () => {
   const app = await openHealthyCluster();
   for (const name of ['e1', 'e3', 'e4', 'e5']) {
