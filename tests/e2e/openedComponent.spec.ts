@@ -180,3 +180,11 @@ test('an empty case of PACELC has no outline that makes it look like a button', 
   const blank = page.locator('.pacelc-case[data-filled="false"]').first();
   await expect(blank).toHaveCSS('border-top-color', 'rgba(0, 0, 0, 0)');
 });
+
+test('a controller that is left out has one switch', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await open(page, '#/s/try-cluster?p=loops&lang=en');
+  await page.locator('[data-handle="leave/deployment"]').click();
+  await expect(page.locator('.opened')).toContainText('left out');
+  await expect(page.locator('[data-handle="reverse/leftOut/deployment"]')).toHaveCount(0);
+});

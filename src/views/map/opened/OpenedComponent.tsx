@@ -40,6 +40,7 @@ import { layoutPowerButton, POWER_BOX } from './layoutPowerButton';
 import { layoutSmallMap, layoutSmallMapRequests } from './layoutSmallMap';
 import { openedTexts } from './openedTexts';
 import { StoredKeys } from './StoredKeys';
+import { useDrawnSwitches } from './useDrawnSwitches';
 
 interface Props extends Pick<PanelProps, 'instant' | 'size' | 'variant'> {
   readonly component: PicturedComponent;
@@ -92,11 +93,14 @@ export function OpenedComponent(props: Props) {
       caption,
     });
   }, [model, component, width, height, isRow, lang, cannotScale, selectedWorkload, caption]);
+  const ref = useRef<HTMLElement>(null);
+  const drawnSwitches = useDrawnSwitches(ref, changes);
   const { barArea, bar, onSmallMap, footerHeight } = layoutOpenedChanges({
     changes,
     opened: component,
     areas: whole,
     hasDetails: details !== null,
+    drawnSwitches,
     smallMap: small.marks,
     lang,
   });
@@ -116,7 +120,6 @@ export function OpenedComponent(props: Props) {
     }),
     [model, component, lang],
   );
-  const ref = useRef<HTMLElement>(null);
   useEffect(() => {
     // The mark that had the focus is gone. A component that a link opens leaves the focus alone.
     const wasPressed = origin !== null || (details !== null && navigator.userActivation?.isActive);

@@ -20,6 +20,8 @@ interface OpenedChangesInput {
   readonly opened: MapComponent;
   readonly areas: OpenedArrangement;
   readonly hasDetails: boolean;
+  /** The IDs of the changes whose own switch is on screen. They need no tag. */
+  readonly drawnSwitches?: readonly string[];
   readonly smallMap: readonly Mark[];
   readonly lang: Lang;
 }
@@ -66,6 +68,7 @@ function isShownInPicture(
 export function layoutOpenedChanges(input: OpenedChangesInput): OpenedChanges {
   const { opened, areas, hasDetails, smallMap, lang } = input;
   const changes = input.changes.filter((change) => {
+    if (input.drawnSwitches?.includes(change.id)) return false;
     const hasPowerButton = change.id === `off/${opened}` && change.reversal.do === 'restart';
     return !hasPowerButton && (hasDetails || !isShownInPicture(change, opened));
   });
