@@ -175,6 +175,19 @@ test('a long wait shows progress, and its late answer does not count for a new c
   expect(readScreen()[0]).toBe('The request fits.');
 });
 
+test('Play waits for a run, and the main button alone leads through the experiment', async () => {
+  const { find, click, waitForStatus } = await renderExperiment('s=try-it');
+  expect(find('[data-frame=play]').matches(':disabled')).toBe(true);
+  await click('[data-frame=forward]');
+  await waitForStatus('judged');
+  expect(find('[data-frame=play]').matches(':disabled')).toBe(false);
+  for (let presses = 0; presses < 4 && !readScreen()[0]?.startsWith(RULE); presses += 1) {
+    await click('[data-frame=forward]');
+    await waitForStatus('judged');
+  }
+  expect(readScreen()).toEqual([RULE, 'met', 'met', 'Next']);
+});
+
 test('a run that fails can be passed or tried again, and a cancelled one is asked for again', async () => {
   const { play, listTexts, operate, waitForStatus } = await renderExperiment('s=try-it');
   await waitUntil(() => expect(play).toHaveResolved());
