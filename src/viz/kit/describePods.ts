@@ -14,6 +14,7 @@ const RESERVED_TONES: ReadonlyMap<string, Tone> = new Map([
   ['web', 'w0'],
   ['db', 'w1'],
   ['cache', 'w2'],
+  ['mail', 'w3'],
   ['batch', 'w4'],
   ['search', 'w4'],
   ['train', 'w5'],
