@@ -1,7 +1,7 @@
 /** The explanation below the matrix, of the cell under its cursor. */
 
 import { describeCell, describeRow, type RowProps } from './describeMatrix';
-import { ScoreTable } from './Scores';
+import { ScoreFormulas } from './Scores';
 
 /** `index` is the index of the filter to explain, or null for the node as a whole. */
 export function CellExplanation({
@@ -24,9 +24,7 @@ export function CellExplanation({
       <p>
         <b>{row.name}:</b> {describeRow({ matrix, row, lang })}
       </p>
-      {row.score !== null && (
-        <ScoreTable score={row.score} uniformPlugins={matrix.uniformPlugins} lang={lang} />
-      )}
+      {row.score !== null && <ScoreFormulas score={row.score} lang={lang} />}
     </>
   );
 }

@@ -1,5 +1,6 @@
 /** The matrix of nodes and plugins for one scheduling attempt. */
 
+import { range } from 'd3-array';
 import { memo, useMemo, useState } from 'react';
 import type { Lang } from '../../../i18n/text';
 import {
@@ -16,8 +17,11 @@ import { MatrixLegend } from './MatrixLegend';
 import { buildHead, buildRow, type MatrixCellContext } from './matrixCells';
 import { matrixTexts } from './matrixTexts';
 import { type GridRow, NodeGrid, useGridMetrics, useScrollIntoView } from './NodeGrid';
-import { formatUniformPoints, ScoreLegend } from './Scores';
+import { ScoreColumns } from './Scores';
 import { useMatrixRows } from './useMatrixRows';
+
+/** The points of this many nodes stand below the matrix: the best, and the picked one. */
+const MAX_SCORE_COLUMNS = 3;
 
 interface MatrixProps {
   readonly review: SchedulingReview | MatrixView;
@@ -29,7 +33,7 @@ interface MatrixProps {
   readonly lang: Lang;
   /** Height available for rows, in pixels. Further rows scroll. */
   readonly height?: number;
-  /** Hides the filter columns, leaving each node's points or reason. */
+  /** Hides the filter columns, leaving each node's score or reason. */
   readonly isBrief?: boolean;
   /** Called when a node's name is pressed. */
   readonly onNode?: (name: string) => void;
@@ -61,8 +65,6 @@ export const Matrix = memo(function Matrix({
     .map((filter, at) => ({ ...filter, index: at }))
     .filter(({ isSkipped }) => hasFilters && (hasSkipped || !isSkipped));
   const best = getPackedItem(matrix.rows, 0)?.score ?? null;
-  const { uniformPlugins } = matrix;
-  const uniformNote = formatUniformPoints(best, uniformPlugins, lang);
   const activeRow =
     highlight.pickedNode === ''
       ? -1
@@ -72,22 +74,9 @@ export const Matrix = memo(function Matrix({
     activeRow < 0 ? '' : `${highlight.pickedNode} ${column}`,
   );
   const hasZones = matrix.hasZones && width >= 58 * em;
-  const decidingPlugins = (best?.plugins ?? []).filter(
-    // If all nodes tie, no plugin decides, and those that give points are shown.
-    ({ plugin, score }) =>
-      !uniformPlugins.includes(plugin) && (score > 0 || matrix.tied.length < matrix.feasible),
-  );
   const nameChars =
     Math.min(isNarrow ? 14 : 26, Math.max(8, matrix.maxNameLength)) + (hasZones ? 11 : 0);
-  const cells: MatrixCellContext = {
-    matrix,
-    lang,
-    filters,
-    hasFilters,
-    hasZones,
-    best,
-    uniformNote,
-  };
+  const cells: MatrixCellContext = { matrix, lang, filters, hasZones, best };
 
   function buildRowAt(index: number): GridRow {
     const row = getRowAt(index) as MatrixRow; // the grid requests only valid rows
@@ -96,6 +85,14 @@ export const Matrix = memo(function Matrix({
 
   const widths = filters.map(({ isSkipped }) => (isSkipped ? '1.5em' : 'minmax(1.5em, 2.25em)'));
   const pickedRow = getRowAt(activeRow);
+  const bestScores = range(MAX_SCORE_COLUMNS).flatMap(
+    (i) => getPackedItem(matrix.rows, i)?.score ?? [],
+  );
+  const pickedScore = pickedRow?.score;
+  const scores =
+    !pickedScore || bestScores.some(({ node }) => node === pickedScore.node)
+      ? bestScores
+      : bestScores.with(-1, pickedScore);
   return (
     <div className="verdicts" data-narrow={isNarrow} data-failed={matrix.feasible === 0}>
       {ruler}
@@ -126,15 +123,15 @@ export const Matrix = memo(function Matrix({
               )
         }
       />
-      {best !== null && (
-        <ScoreLegend
-          plugins={decidingPlugins}
-          uniformNote={isNarrow && !isBrief ? uniformNote : ''}
-        />
-      )}
       <MatrixLegend
         {...{ matrix, rows, lang, hasFilters, hasSkipped }}
         onShowAll={() => highlight.press(null)}
+      />
+      <ScoreColumns
+        scores={scores}
+        chosenNode={matrix.node}
+        uniformPlugins={matrix.uniformPlugins}
+        lang={lang}
       />
       <div ref={explanationRef} className="ng-why" aria-live="polite">
         {pickedRow === undefined ? (

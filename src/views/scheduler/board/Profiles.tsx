@@ -16,13 +16,7 @@ import {
   useGridMetrics,
   useScrollIntoView,
 } from './NodeGrid';
-import {
-  formatUniformPoints,
-  getDecidingPoints,
-  ScoreBar,
-  ScoreLegend,
-  ScoreTable,
-} from './Scores';
+import { ScoreColumns, ScoreFormulas, ScoreVerdict } from './Scores';
 
 interface ProfilesProps {
   readonly profiles: ProfilesView;
@@ -42,7 +36,6 @@ export const Profiles = memo(function Profiles({
   const labels = { ...matrixTexts[lang], ...boardTexts[lang] };
   const { ruler, pitch, isNarrow } = useGridMetrics();
   const [cursor, setCursor] = useState<GridCursor | null>(null);
-  const best = Math.max(...sides.map((side) => getDecidingPoints(side.best, side.uniformPlugins)));
   const columns = `${Math.min(isNarrow ? 12 : 26, Math.max(8, maxNameLength)) * 0.6 + 1}em repeat(2, minmax(0, 1fr))`;
   const describeUnscored = (
     { refusals: [first], wasAsked }: Pick<NodeReview, 'refusals' | 'wasAsked'>,
@@ -66,11 +59,11 @@ export const Profiles = memo(function Profiles({
           result.score === null ? (
             <span className="ng-reason">{describeUnscored(result, i)}</span>
           ) : (
-            <ScoreBar
+            <ScoreVerdict
               score={result.score}
-              uniformPlugins={sides[i]?.uniformPlugins ?? []}
-              fullWidthPoints={best}
-              tieLabel={isBest && tied.length > 1 ? labels.tie : ''}
+              isChosen={isBest}
+              isTied={isBest && tied.length > 1}
+              lang={lang}
             />
           ),
       };
@@ -111,12 +104,7 @@ export const Profiles = memo(function Profiles({
           { className: 'ng-name', children: labels.node },
           ...sides.map((side) => ({
             className: 'ng-result',
-            children: (
-              <b className="ng-reason">
-                {labels.choice(side.tied)}{' '}
-                <small>{formatUniformPoints(side.best, side.uniformPlugins, lang)}</small>
-              </b>
-            ),
+            children: <b className="ng-reason">{labels.choice(side.tied)}</b>,
           })),
         ]}
         columns={columns}
@@ -127,27 +115,23 @@ export const Profiles = memo(function Profiles({
         cursor={pickedRow === undefined ? null : cursor}
         onCursor={setCursor}
       />
-      <ScoreLegend
-        plugins={sides.flatMap(
-          (side) =>
-            side.best?.plugins.filter(({ plugin }) => !side.uniformPlugins.includes(plugin)) ?? [],
-        )}
-      />
       <div ref={explanationRef} className="ng-why board-tables" aria-live="polite">
         {pickedRow === undefined && <p className="hint-text">{labels.hint}</p>}
         {[...(pickedRow?.sides ?? []).entries()].map(([i, item]) => (
           <div key={i}>
-            <b>
-              {pickedRow?.name}: {sides[i]?.name}
-            </b>
+            <b>{sides[i]?.name}</b>
             {item.score === null ? (
               <p>{describeUnscored(item, i)}</p>
             ) : (
-              <ScoreTable
-                uniformPlugins={sides[i]?.uniformPlugins ?? []}
-                score={item.score}
-                lang={lang}
-              />
+              <>
+                <ScoreColumns
+                  scores={[item.score]}
+                  chosenNode={sides[i]?.tied.find((name) => name === pickedRow?.name) ?? ''}
+                  uniformPlugins={sides[i]?.uniformPlugins ?? []}
+                  lang={lang}
+                />
+                <ScoreFormulas score={item.score} lang={lang} />
+              </>
             )}
           </div>
         ))}

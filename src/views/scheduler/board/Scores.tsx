@@ -1,139 +1,99 @@
-/**
- * Shows a node's points as a bar and as a table. As in the lessons, bars omit points that all nodes
- * get equally.
- */
+/** The scores in the board, drawn with the verdict and the lines of points that stand above a node. */
 
 import { formatResourceAmount, shortenLabelKey } from '../../../explain/refusalTexts';
 import type { Lang } from '../../../i18n/text';
 import type { NodeScore, PluginScore } from '../../../sim/control-plane/scheduler/types';
-import { matrixTexts, PLUGIN_TEXTS } from './matrixTexts';
+import { area } from '../../../viz/geometry';
+import { InlineMark } from '../../../viz/InlineMark';
+import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
+import type { Mark } from '../../../viz/marks';
+import { layoutScoreLines, listScoreLines } from '../node-columns/scoreLines';
+import { createVerdictTag } from '../node-columns/verdictTag';
+import { verdictTexts } from '../node-columns/verdictTexts';
+import { matrixTexts } from './matrixTexts';
 
-interface ScoreProps {
+const COLUMN = area(0, 0, 220, 0);
+
+interface ScoreVerdictProps {
   readonly score: NodeScore;
-  /** Plugins that give all nodes the same score. */
-  readonly uniformPlugins: readonly string[];
+  readonly isChosen: boolean;
+  readonly isTied: boolean;
+  readonly lang: Lang;
 }
 
-export function getDecidingPoints(
-  score: NodeScore | null,
-  uniformPlugins: ScoreProps['uniformPlugins'],
-): number {
-  return (score?.plugins ?? []).reduce(
-    (sum, plugin) =>
-      sum + (uniformPlugins.includes(plugin.plugin) ? 0 : plugin.score * plugin.weight),
-    0,
+export function ScoreVerdict({ score, isChosen, isTied, lang }: ScoreVerdictProps) {
+  const wordings = verdictTexts[lang].score(score.total);
+  const outcome = isChosen ? 'chosen' : 'feasible';
+  const tag = createVerdictTag(
+    { id: score.node, label: wordings[0] ?? '', wordings, outcome },
+    COLUMN,
   );
-}
-
-/** Returns a text such as `+400 for all`, or '' if the nodes share no points. */
-export function formatUniformPoints(
-  score: NodeScore | null,
-  uniformPlugins: ScoreProps['uniformPlugins'],
-  lang: Lang,
-): string {
-  const points = (score?.total ?? 0) - getDecidingPoints(score, uniformPlugins);
-  return points > 0 ? matrixTexts[lang].uniformPoints(points) : '';
-}
-
-const getPluginInitial = (plugin: string) => PLUGIN_TEXTS[plugin]?.initial ?? plugin;
-
-interface ScoreBarProps extends ScoreProps {
-  /** The number of deciding points that fills the full width. */
-  readonly fullWidthPoints: number;
-  /** The label for a tie, or '' if there is none. */
-  readonly tieLabel: string;
-}
-
-export function ScoreBar({
-  score: nodeScore,
-  uniformPlugins,
-  fullWidthPoints,
-  tieLabel,
-}: ScoreBarProps) {
   return (
     <>
-      <span className="ng-bar" aria-hidden="true">
-        {nodeScore.plugins
-          .filter(({ plugin, score }) => score > 0 && !uniformPlugins.includes(plugin))
-          .map(({ plugin, raw, score, weight }) => (
-            <span
-              key={plugin}
-              style={{ width: `${(100 * score * weight) / fullWidthPoints}%` }}
-              title={`${plugin}: ${raw} → ${score} × ${weight} = ${score * weight}`}
-            >
-              {`${getPluginInitial(plugin)} ${score * weight}`}
-            </span>
-          ))}
-      </span>
-      <span className="ng-total">
-        <small>{tieLabel}</small> {getDecidingPoints(nodeScore, uniformPlugins)}
-      </span>
+      <ScaledMark mark={tag} />
+      {isTied && <small>{matrixTexts[lang].tie}</small>}
     </>
   );
 }
 
-export function ScoreLegend({
-  plugins,
-  uniformNote = '',
-}: Pick<NodeScore, 'plugins'> & { readonly uniformNote?: string }) {
-  const names = new Map(plugins.map(({ plugin, weight }) => [`${plugin} ×${weight}`, plugin]));
+interface ScoreColumnsProps {
+  readonly scores: readonly NodeScore[];
+  readonly chosenNode: string;
+  /** Plugins that give the same score to all nodes, also to those that have no column. */
+  readonly uniformPlugins: readonly string[];
+  readonly lang: Lang;
+}
+
+/** The points of a few nodes, side by side. */
+export function ScoreColumns({ scores, chosenNode, uniformPlugins, lang }: ScoreColumnsProps) {
+  const deciding = (scores[0]?.plugins ?? [])
+    .map(({ plugin }) => plugin)
+    .filter((plugin) => !uniformPlugins.includes(plugin));
+  const plugins = new Set([...listScoreLines(scores, Infinity).flat(), ...deciding]);
+  const lines = [...plugins].map((plugin) => [plugin]);
+  const table = { scores, lines, chosenNode, hasSum: true, showsWeights: true, lang };
   return (
-    <div className="ng-legend">
-      {[...names].map(([name, plugin]) => (
-        <span translate="no" key={name} lang="en">
-          <b>{getPluginInitial(plugin)}</b> {name}
-        </span>
+    <div className="ng-points">
+      {scores.map(({ node }) => (
+        <div key={node}>
+          <b className="mono">{node}</b>
+          {layoutScoreLines(table, node, COLUMN).map((mark) => (
+            <ScaledMark key={mark.key} mark={mark} />
+          ))}
+        </div>
       ))}
-      {uniformNote && <span className="ng-shared">{uniformNote}</span>}
     </div>
   );
 }
 
-export function ScoreTable({ score, uniformPlugins, lang }: ScoreProps & { readonly lang: Lang }) {
-  const isUniform = ({ plugin }: PluginScore) => uniformPlugins.includes(plugin);
-  const uniformNote = formatUniformPoints(score, uniformPlugins, lang);
-  const { steps, total } = matrixTexts[lang];
+/** Sized in em, so that it grows with the table's type. */
+function ScaledMark({ mark: { target, ...mark } }: { readonly mark: Mark }) {
+  const { width, height } = mark;
   return (
-    <table className="ng-scores">
-      <thead>
-        <tr>
-          {steps.map((step) => (
-            <th key={step} scope="col">
-              {step}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        {score.plugins
-          .toSorted((a, b) => Number(isUniform(a)) - Number(isUniform(b)))
-          .map((entry) => (
-            <tr key={entry.plugin} data-shared={isUniform(entry)}>
-              <th scope="row">
-                <span translate="no" lang="en">
-                  {entry.plugin}
-                </span>{' '}
-                <small>{formatScoreFormula(entry, lang)}</small>
-              </th>
-              <td>{entry.raw}</td>
-              <td>→ {entry.score}</td>
-              <td>× {entry.weight}</td>
-              <td>{entry.score * entry.weight}</td>
-            </tr>
-          ))}
-      </tbody>
-      <tfoot>
-        <tr>
-          <th scope="row" colSpan={4}>
-            {total}{' '}
-            {uniformNote && (
-              <small>{`${getDecidingPoints(score, uniformPlugins)} ${uniformNote}`}</small>
-            )}
-          </th>
-          <td>{score.total}</td>
-        </tr>
-      </tfoot>
-    </table>
+    <InlineMark
+      mark={{ ...mark, x: 0, y: 0 }}
+      role="img"
+      aria-label={target?.label}
+      viewBox={`0 0 ${width} ${height}`}
+      style={{ width: `${width / BASE_FONT_SIZE}em`, height: `${height / BASE_FONT_SIZE}em` }}
+    />
+  );
+}
+
+/** Says how each plugin arrived at a node's points. */
+export function ScoreFormulas({ score, lang }: Pick<ScoreVerdictProps, 'score' | 'lang'>) {
+  return (
+    <div className="ng-formulas">
+      {score.plugins.map((entry) => (
+        <div key={entry.plugin}>
+          <span translate="no" lang="en">
+            {entry.plugin}
+          </span>
+          {`: ${matrixTexts[lang].points(entry.raw, entry.score, entry.weight)} `}
+          <small>{formatScoreFormula(entry, lang)}</small>
+        </div>
+      ))}
+    </div>
   );
 }
 

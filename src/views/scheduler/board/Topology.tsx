@@ -85,26 +85,13 @@ export const Topology = memo(function Topology({
           className: 'ng-result board-skew',
           children: exceedsMaxSkew(branch) ? `${skew} > ${constraint?.maxSkew}` : skew,
         },
-        ...(isNarrow
-          ? []
-          : [
-              {
-                className: 'ng-result',
-                children: <span className="ng-reason">{describeBranch(branch)}</span>,
-              },
-            ]),
       ],
     };
   }
 
   const explanationRef = useScrollIntoView(String(cursor?.row ?? ''));
   const pickedBranch = getPackedItem(topology.branches, cursor?.row ?? -1);
-  const heads = [
-    labels.domain,
-    constraint ? labels.counted : labels.allPods,
-    labels.skewHere,
-    labels.allFilters,
-  ];
+  const heads = [labels.domain, constraint ? labels.counted : labels.allPods, labels.skewHere];
   return (
     <div className="verdicts">
       {ruler}
@@ -136,10 +123,8 @@ export const Topology = memo(function Topology({
         isDense={span > MAX_INDIVIDUAL_PODS}
         label={labels.tabs.topology}
         className="board-tree"
-        head={heads
-          .slice(0, isNarrow ? 3 : 4)
-          .map((children) => ({ className: 'ng-result', children }))}
-        columns={`${Math.min(isNarrow ? 12 : 20, topology.maxNameLength * 0.6 + 7)}em minmax(0, 1fr) 7em${isNarrow ? '' : ' minmax(0, 1.2fr)'}`}
+        head={heads.map((children) => ({ className: 'ng-result', children }))}
+        columns={`${Math.min(isNarrow ? 12 : 20, topology.maxNameLength * 0.6 + 7)}em minmax(0, 1fr) 7em`}
         count={topology.branches.ends.length}
         getRow={buildRow}
         rowHeight={pitch}

@@ -83,7 +83,6 @@ export const boardTexts = {
     counted: 'pods that count',
     allPods: 'all pods',
     skewHere: 'skew if here',
-    allFilters: 'all filters',
     noSpread: 'No constraint spreads this pod, so there is no skew to keep.',
     skewNow: (skew: number) => `The skew is ${skew}.`,
     hardConstraint: (max: number) => `With this pod a domain may have ${max}, up to the line.`,
@@ -159,7 +158,6 @@ export const boardTexts = {
     counted: '집계 대상',
     allPods: '모든 파드',
     skewHere: '두면 skew',
-    allFilters: '모든 필터',
     noSpread: '이 파드를 분산하는 제약이 없어서 지킬 skew도 없어요.',
     skewNow: (skew: number) => `지금 skew: ${skew}.`,
     hardConstraint: (max: number) =>

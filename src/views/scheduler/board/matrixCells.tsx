@@ -11,28 +11,19 @@ import { isTied, type RowProps } from './describeMatrix';
 import { getFragmentLetter } from './FailedMessage';
 import { matrixTexts } from './matrixTexts';
 import type { GridCell, GridRow } from './NodeGrid';
-import { getDecidingPoints, ScoreBar } from './Scores';
+import { ScoreVerdict } from './Scores';
 
 export interface MatrixCellContext {
   readonly matrix: MatrixView;
   readonly lang: Lang;
   /** The filters that have a column, each with its index among all filters. */
   readonly filters: readonly (MatrixView['filters'][number] & { readonly index: number })[];
-  readonly hasFilters: boolean;
   readonly hasZones: boolean;
   /** The best node's score; null if no node has one. */
   readonly best: MatrixRow['score'];
-  /** Names the points that every node gets. */
-  readonly uniformNote: string;
 }
 
-export function buildHead({
-  lang,
-  filters,
-  hasZones,
-  best,
-  uniformNote,
-}: MatrixCellContext): GridCell[] {
+export function buildHead({ lang, filters, hasZones, best }: MatrixCellContext): GridCell[] {
   const labels = matrixTexts[lang];
   return [
     {
@@ -54,27 +45,17 @@ export function buildHead({
     })),
     {
       className: 'ng-result',
-      children:
-        best === null ? (
-          labels.reason
-        ) : (
-          <>
-            {labels.scores} {uniformNote && <span className="ng-shared">{uniformNote}</span>}
-          </>
-        ),
+      children: best === null ? labels.reason : labels.scores,
     },
   ];
 }
 
 export function buildRow(
-  { matrix, lang, filters, hasFilters, hasZones, best, uniformNote }: MatrixCellContext,
+  { matrix, lang, filters, hasZones }: MatrixCellContext,
   row: MatrixRow,
   isHighlighted: boolean,
 ): GridRow {
   const labels = matrixTexts[lang];
-  const { uniformPlugins } = matrix;
-  // Rounded up, so that one more point for the best node does not rescale every bar.
-  const span = Math.ceil(getDecidingPoints(best, uniformPlugins) / 50) * 50;
   const filterOutcomes = filters.map(({ plugin, index }): GridCell => {
     const filterOutcome = getFilterOutcome(matrix, row, index);
     return {
@@ -94,17 +75,12 @@ export function buildRow(
     row.score === null ? (
       <UnscoredOutcome matrix={matrix} row={row} lang={lang} />
     ) : (
-      <>
-        <ScoreBar
-          score={row.score}
-          uniformPlugins={uniformPlugins}
-          fullWidthPoints={span}
-          tieLabel={isTied(matrix, row) ? labels.tie : ''}
-        />
-        {uniformNote && hasFilters && (
-          <small className="ng-whole">{`+${row.score.total - getDecidingPoints(row.score, uniformPlugins)} = ${row.score.total}`}</small>
-        )}
-      </>
+      <ScoreVerdict
+        score={row.score}
+        isChosen={row.name === matrix.node}
+        isTied={isTied(matrix, row)}
+        lang={lang}
+      />
     );
   return {
     'data-node': row.name,

@@ -8,7 +8,6 @@ export const matrixTexts = {
     fits: 'Fits',
     reason: 'Reason',
     scores: 'Score',
-    uniformPoints: (points: number) => `+${points} for all`,
     unscored: 'feasible; scoring failed',
     formula: {
       mean: 'mean',
@@ -20,8 +19,8 @@ export const matrixTexts = {
       images: (sum: string) => `${sum}; 23Mi gives 0, 1000Mi a container 100`,
       pods: (count: number, domain: string) => `${count} in ${domain}`,
     },
-    steps: ['plugin', 'raw', 'normalized', 'weight', 'points'],
-    total: 'Total',
+    points: (raw: number, score: number, weight: number) =>
+      `${raw === score ? '' : `raw ${raw}, normalized `}${score} × weight ${weight} = ${score * weight}`,
     filterOutcome: {
       passed: 'passed',
       refused: 'rejected here',
@@ -68,7 +67,6 @@ export const matrixTexts = {
     fits: '배치 가능',
     reason: '이유',
     scores: '점수',
-    uniformPoints: (points: number) => `+${points} 모두 같음`,
     unscored: '배치 가능, 스코어링 실패',
     formula: {
       mean: '평균',
@@ -80,8 +78,8 @@ export const matrixTexts = {
       images: (sum: string) => `${sum}, 23Mi면 0점, 컨테이너당 1000Mi면 100점`,
       pods: (count: number, domain: string) => `${domain}에 ${count}개`,
     },
-    steps: ['플러그인', '원점수', '정규화', '가중치', '점수'],
-    total: '합계',
+    points: (raw: number, score: number, weight: number) =>
+      `${raw === score ? '' : `원점수 ${raw}, 정규화 `}${score} × 가중치 ${weight} = ${score * weight}`,
     filterOutcome: {
       passed: '통과',
       refused: '여기서 거부',
@@ -124,8 +122,6 @@ export const matrixTexts = {
 
 type LocalizedText = Readonly<Record<keyof typeof matrixTexts, string>>;
 interface PluginTexts {
-  /** Abbreviation on the plugin's segment of a score bar, because many plugin names start alike. */
-  readonly initial?: string;
   /** Heading of the plugin's score column. */
   readonly scoreName?: LocalizedText;
   /** Text for a node that passes the plugin's filter, or null if the plugin has no column. */
@@ -143,12 +139,10 @@ export const PLUGIN_TEXTS: Readonly<Record<string, PluginTexts>> = {
     passes: { en: 'The pod names no other node.', ko: '파드가 다른 노드를 지정하지 않았어요.' },
   },
   TaintToleration: {
-    initial: 'T',
     scoreName: { en: 'Few soft taints', ko: '약한 테인트 적음' },
     passes: { en: 'No taint keeps the pod away.', ko: '파드를 막는 테인트가 없어요.' },
   },
   NodeAffinity: {
-    initial: 'A',
     scoreName: { en: 'Node affinity', ko: '노드 어피니티' },
     passes: {
       en: 'The node has the labels that the pod requires.',
@@ -164,7 +158,6 @@ export const PLUGIN_TEXTS: Readonly<Record<string, PluginTexts>> = {
     skips: { en: 'The pod asks for no host port.', ko: '파드가 호스트 포트를 쓰지 않아요.' },
   },
   NodeResourcesFit: {
-    initial: 'F',
     scoreName: { en: 'Resources', ko: '리소스' },
     passes: { en: 'The node has enough unrequested resources.', ko: '리소스가 충분해요.' },
   },
@@ -178,7 +171,6 @@ export const PLUGIN_TEXTS: Readonly<Record<string, PluginTexts>> = {
     passes: { en: 'The node can attach its volumes.', ko: '노드에 볼륨을 연결할 수 있어요.' },
   },
   VolumeBinding: {
-    initial: 'V',
     passes: {
       en: 'Each of its claims has, or can get, a volume here.',
       ko: '모든 클레임이 여기서 볼륨을 얻을 수 있어요.',
@@ -191,7 +183,6 @@ export const PLUGIN_TEXTS: Readonly<Record<string, PluginTexts>> = {
     },
   },
   PodTopologySpread: {
-    initial: 'S',
     scoreName: { en: 'Topology spread', ko: '토폴로지 분배' },
     passes: {
       en: 'With the pod here, the skew stays within maxSkew.',
@@ -203,7 +194,6 @@ export const PLUGIN_TEXTS: Readonly<Record<string, PluginTexts>> = {
     },
   },
   InterPodAffinity: {
-    initial: 'P',
     scoreName: { en: 'Pod affinity', ko: '파드 어피니티' },
     passes: {
       en: 'No required affinity or anti-affinity between pods is broken.',
@@ -223,9 +213,7 @@ export const PLUGIN_TEXTS: Readonly<Record<string, PluginTexts>> = {
     skips: { en: 'The pod needs no declared feature.', ko: '파드에 필요한 노드 기능이 없어요.' },
   },
   NodeResourcesBalancedAllocation: {
-    initial: 'B',
     scoreName: { en: 'Resource balance', ko: '리소스 균형' },
   },
-  ImageLocality: { initial: 'I', scoreName: { en: 'Image locality', ko: '이미지 보유' } },
-  Expression: { initial: 'Ex' },
+  ImageLocality: { scoreName: { en: 'Image locality', ko: '이미지 보유' } },
 };

@@ -279,7 +279,7 @@ function MessageAndMatrix({ review }: { readonly review: SchedulingReview }) {
   );
 }
 
-test('bars leave out what all nodes share, and a picked score shows its operands', () => {
+test('the best nodes have the usual lines of points, and a picked score shows its operands', () => {
   const { pod, snapshot } = createCase(createBoardPod('web', '1', '2Gi'), [
     ...createNodes(2),
     createBoardPod('db', '2', '4Gi', { nodeName: 'n1000' }),
@@ -287,15 +287,13 @@ test('bars leave out what all nodes share, and a picked score shows its operands
   const box = mount(<MessageAndMatrix review={reviewScheduling(profile, pod, snapshot)} />);
   const said = (selector: string) =>
     [...box.querySelectorAll(selector)].map((item) => item.textContent.trim());
-  expect(said('.ng-shared, .ng-bar, .ng-total')).toEqual([
-    '+400 for all',
-    'F 75',
-    '75',
-    'F 25',
-    '25',
-  ]);
+  expect(said('.ng-row svg')).toEqual(['fits · score 475', 'fits · score 425']);
+  expect(said('.ng-points b')).toEqual(['n1001', 'n1000']);
+  expect(said('.ng-points svg').join('|')).toMatch(
+    /^Resources.*75\|Sum.*75 \+ 400\|Resources.*25\|Sum.*25 \+ 400$/,
+  );
   pressControlEnd(box.querySelector('[role=grid]'));
-  expect(said('.ng-scores small')[0]).toBe(
+  expect(said('.ng-formulas small')).toContain(
     'LeastAllocated: mean(cpu 1 − 3/4 → 25, memory 1 − 6Gi/8Gi → 25)',
   );
 });
