@@ -64,8 +64,7 @@ export function layoutQueueCard(scene: SchedulerScene, options: QueueOptions): Q
   }
   if (first === undefined) return { card, pods, pendingPlace };
 
-  const block = createPodBlockMark(toLevelBlock(first, texts), pod);
-  pods.push({ ...block, body: { ...block.body, fill: 'tint' } });
+  pods.push(createPodBlockMark(toLevelBlock(first, texts), pod));
   const reasons = UNAVAILABILITY_REASONS.exec(first.message)?.[1] ?? '';
   if (reasons !== '' || scene.leftPod === first.name) {
     // Of several reasons, the card has room for one. The label has them all.

@@ -103,7 +103,7 @@ function layoutDraft(
   notes: readonly string[],
   box: Area,
 ): Mark {
-  const mark = createPodBlockMark(
+  return createPodBlockMark(
     {
       id: 'draft',
       name: DRAFT_APP,
@@ -116,5 +116,4 @@ function layoutDraft(
     },
     box,
   );
-  return { ...mark, body: { ...mark.body, fill: isOpened ? 'card' : 'tint' } };
 }

@@ -38,7 +38,8 @@ export function buildColumn(input: BinsInput, node: BinNode): NodeColumn {
     (pod) => pod.node === node.name && !isWaiting(input, pod),
   );
   const requested = sum(placed, (pod) => pod.memoryBytes);
-  const memory = { resource: 'memory', requested, total: node.memoryBytes } as const;
+  const scaleMax = Math.max(...input.cluster.nodes.map(({ memoryBytes }) => memoryBytes));
+  const memory = { resource: 'memory', requested, total: node.memoryBytes, scaleMax } as const;
   return {
     node,
     pods: placed.map((pod) => toPlacedBlock(input, pod, node)),

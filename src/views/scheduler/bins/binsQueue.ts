@@ -107,13 +107,7 @@ function layoutWaitingPod(input: BinsInput, pod: PodView, slot: Area): Mark {
   const message = isInAttempt ? '' : (queued?.message ?? '');
   const note = describeWait(message, lang);
   const block = { ...toBlock(pod, lang, message), state: 'pending', notes: [note] } as const;
-  const mark = createPodBlockMark(block, slot);
-  if (message === '') return { ...mark, body: { ...mark.body, fill: 'tint' } };
-  const lines = mark.texts ?? [];
-  return {
-    ...mark,
-    texts: lines.map((line) => (line.text === note ? { ...line, className: 'no' } : line)),
-  };
+  return createPodBlockMark({ ...block, isUnschedulable: message !== '' }, slot);
 }
 
 function describeWait(message: string, lang: Lang): string {

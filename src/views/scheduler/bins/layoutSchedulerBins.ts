@@ -15,7 +15,7 @@ import { layoutUsersLine } from '../../map/usersLine';
 import { createDeleteHandle } from '../clusterHandles';
 import { layoutNodeColumns } from '../node-columns/layoutNodeColumns';
 import { ZONE_FRAME_HEIGHT } from '../node-columns/placeColumns';
-import { MIN_WIDTH_FOR_HANDLE } from '../node-columns/podBlock';
+import { findDeleteCenter } from '../node-columns/podBlock';
 import { GAUGE_HEIGHT } from '../node-columns/resourceGauge';
 import { schedulerLevelTexts } from '../node-columns/schedulerTexts';
 import { layoutScoreLines, SCORE_LINE_HEIGHT } from '../node-columns/scoreLines';
@@ -240,13 +240,11 @@ function layoutNodeButton(input: BinsInput, areas: Areas): Mark[] {
   return item && !input.users && !hasFewControls(input) ? create(item) : [];
 }
 
-/** A pod's handle is at the end of the line with its name. */
 function layoutDeleteHandles({ cluster, lang }: BinsInput, marks: readonly Mark[]): Mark[] {
   const marksByKey = new Map(marks.map((mark) => [mark.key, mark]));
   return cluster.pods.flatMap((pod) => {
     const mark = marksByKey.get(pod.id);
-    if (mark === undefined || pod.isEnding || mark.width < MIN_WIDTH_FOR_HANDLE) return [];
-    const center = { x: mark.x + mark.width - 12, y: mark.y + (mark.texts?.[0]?.y ?? 0) };
-    return [createDeleteHandle(pod, center, lang)];
+    const center = mark && findDeleteCenter(mark);
+    return center && !pod.isEnding ? [createDeleteHandle(pod, center, lang)] : [];
   });
 }

@@ -4,6 +4,7 @@ import type { FigureProps } from '../../../hooks/viewProps';
 import { Drawing } from '../../../viz/Drawing';
 import { drawMarks } from '../../../viz/drawMarks';
 import { interpolateMarks } from '../../../viz/interpolateMarks';
+import { interpolateInTwoParts, isBindingScoredPod } from './bindingMotion';
 import { createCachedLayout } from './placementCache';
 import { getPlacementScale, scaleBounds } from './placementContext';
 import { texts } from './placementTexts';
@@ -14,6 +15,7 @@ export default function PlacementFigure(props: FigureProps) {
   const [hoveredFragment, setHoveredFragment] = useState<string | null>(null);
   const [layoutFrom] = useState(createCachedLayout);
   const [layoutTo] = useState(createCachedLayout);
+  const [layoutDecided] = useState(createCachedLayout);
   const scale = getPlacementScale(props.bounds, props.variant, props);
   const bounds = scaleBounds(props.bounds, scale);
   const input = {
@@ -28,7 +30,15 @@ export default function PlacementFigure(props: FigureProps) {
   const from = layoutFrom({ ...input, show: transition?.fromLayers ?? show });
   const to =
     transition && layoutTo({ ...input, instant: { ...instant, objects: transition.objects } });
-  const marks = interpolateMarks(from, to ?? from, transition?.share ?? 0);
+  const share = transition?.share ?? 0;
+  // The totals and the choice appear first, and only then does the pod leave for its node.
+  const decided =
+    transition && isBindingScoredPod(input, transition.objects)
+      ? layoutDecided({ ...input, show: new Set([...show, 'sums']) })
+      : undefined;
+  const marks = decided
+    ? interpolateInTwoParts(from, decided, to ?? from, share)
+    : interpolateMarks(from, to ?? from, share);
   // Hovering over a message fragment highlights its nodes.
   function onPointerOver({ target }: PointerEvent): void {
     const fragment =

@@ -10,7 +10,7 @@ import type { Mark } from '../../../viz/marks';
 import { getPodSpace, MIN_BLOCK_HEIGHT } from '../node-columns/layoutNodeColumns';
 import { comparisonTexts } from './comparisonTexts';
 import type { PlacementContext } from './placementContext';
-import { buildNodeItem } from './placementItems';
+import { toPictureNode } from './placementNodes';
 
 const GAP = 3;
 const MAX_HEIGHT = 32;
@@ -36,10 +36,7 @@ export function layoutEvictedPods(
       )
       .map(({ pod }) => pod.slice(pod.indexOf('/') + 1));
     if (bin === undefined || names.length === 0) return [];
-    const taints = buildNodeItem(ctx, node).isClosed
-      ? (node.node.spec.taints ?? []).map(({ key }) => key)
-      : [];
-    const space = getPodSpace({ taints, milliCpu: node.allocatable.cpu ?? 0 }, bin, cpuHeight);
+    const space = getPodSpace(toPictureNode(ctx, node), bin, cpuHeight);
     const pods = marks.filter(
       (mark) => mark.className.includes('kit-pod') && containsArea(bin, mark),
     );

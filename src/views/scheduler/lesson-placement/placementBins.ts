@@ -27,7 +27,7 @@ import { layoutScores, layoutSurplusTitle, measureScores } from './placementScor
 import { layoutConstraint, layoutCount, layoutFirstRejection } from './placementSpread';
 import { layoutTopology } from './placementTopology';
 import { layoutTraffic } from './placementTraffic';
-import { layoutNodeWithUsage } from './placementUsage';
+import { layoutUsageGauges } from './placementUsage';
 import { layoutVerdicts, measureVerdicts } from './placementVerdicts';
 import {
   layoutReadyCount,
@@ -52,18 +52,15 @@ const REASONS_HEIGHT = { narrow: 70, wide: 54 };
  * If the nodes would be shorter than this, the rows of verdicts and scores are dropped. `roomy`
  * applies while those rows are empty, and `cramped` while they show something.
  */
-const MIN_NODE_HEIGHT = { roomy: 110, cramped: 52 };
-const NODE_PITCH = { min: 80, max: 260 };
+const MIN_NODE_HEIGHT = { roomy: 110, cramped: 52, forName: 26 };
+const NODE_PITCH = { forName: 56, min: 80, max: 260 };
 
 export function layoutLessonBins(ctx: PlacementContext, space: Area): Mark[] {
   const [side, rest] = splitOffSide(ctx, space);
   const [main, notes] = splitOffNotes(ctx, rest);
   const rows = arrangeRows(ctx, main);
-  const [first] = ctx.nodes;
-  const nodes =
-    first && hasUsage(ctx)
-      ? layoutNodeWithUsage(ctx, first, rows.bins, rows.verdicts.y)
-      : layoutNodes(ctx, rows.bins, rows);
+  const shownNodes = hasUsage(ctx) ? ctx.nodes.slice(0, 1) : ctx.nodes;
+  const nodes = layoutNodes({ ...ctx, nodes: shownNodes }, rows.bins, rows);
   const { domains } = nodes;
   const isQueueReplaced = sharesQueueRow(ctx) && findScoredPod(ctx) !== undefined;
   const queues = isQueueReplaced ? undefined : layoutQueues(ctx, rows.queue);
@@ -102,6 +99,7 @@ function annotateNodes(ctx: PlacementContext, nodes: NodeLayout): Mark[] {
     taintMatch: layoutTaintMatches,
     evicted: layoutEvictedPods,
     together: layoutSharedNodes,
+    use: layoutUsageGauges,
   };
   const marks = [
     ...restyled,
@@ -202,8 +200,14 @@ function arrangeRows(ctx: PlacementContext, space: Area) {
 
 /** Nodes that do not fit side by side continue in further rows, unless zones order them. */
 function countNodeRows(ctx: PlacementContext, bins: Area, rowGap: number): number {
-  if (hasDomains(ctx) || ctx.show.has('areas')) return 1;
+  if (hasDomains(ctx) || hasUsage(ctx) || ctx.show.has('areas')) return 1;
   const wanted = Math.ceil(ctx.nodes.length / Math.max(1, Math.floor(bins.width / NODE_PITCH.min)));
-  const fitting = Math.floor((bins.height + rowGap) / (MIN_NODE_HEIGHT.cramped + rowGap));
-  return Math.max(1, Math.min(wanted, fitting));
+  const countFitting = (height: number) => Math.floor((bins.height + rowGap) / (height + rowGap));
+  // Whole names matter more than the nodes' contents.
+  const forNames = Math.ceil((ctx.nodes.length * NODE_PITCH.forName) / bins.width);
+  return Math.max(
+    1,
+    Math.min(wanted, countFitting(MIN_NODE_HEIGHT.cramped)),
+    Math.min(forNames, countFitting(MIN_NODE_HEIGHT.forName)),
+  );
 }

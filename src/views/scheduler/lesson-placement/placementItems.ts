@@ -1,6 +1,10 @@
 /** Turns the figure's pods, nodes, labels and taints into items of the kit. */
 
-import { describeRefusal, shortenLabelKey } from '../../../explain/refusalTexts';
+import {
+  describeRefusal,
+  formatResourceAmount,
+  shortenLabelKey,
+} from '../../../explain/refusalTexts';
 import { withoutCordonTaint } from '../../../sim/cluster/inspection/scheduler/distinctRefusals';
 import type {
   PlacementNode,
@@ -42,10 +46,11 @@ export function layoutNote(
 }
 
 /**
- * The key is the UID, so a pod travels to its node and a namesake does not travel back. A spread
- * constraint's pods wait before they exist, so they are keyed by age.
+ * The key is the UID, so a pod travels to its node and a namesake does not travel back. Pods that
+ * wait before they exist have no UID: those of `spread` are keyed by age, and with `limits` by name.
  */
-export function getPodMarkKey({ spread }: PlacementContext, item: PlacementPod): string {
+export function getPodMarkKey({ spread, show }: PlacementContext, item: PlacementPod): string {
+  if (show.has('limits')) return item.id;
   const index = spread?.pods.indexOf(item) ?? -1;
   return spread && index >= 0 ? getReplicaKey(spread, index) : item.pod.metadata.uid;
 }
@@ -63,7 +68,7 @@ export function buildPodItem(ctx: PlacementContext, item: PlacementPod): PodItem
   const disruption = status.conditions?.find(({ type }) => type === 'DisruptionTarget')?.message;
   const label =
     disruption === undefined
-      ? labels.pod(metadata.name, formatCpu(item.requests.cpu), spec.nodeName ?? '')
+      ? labels.pod(metadata.name, formatRequest(ctx, item), spec.nodeName ?? '')
       : labels.disrupted(metadata.name, disruption);
   return {
     id: getPodMarkKey(ctx, item),
@@ -77,6 +82,13 @@ export function buildPodItem(ctx: PlacementContext, item: PlacementPod): PodItem
       ? { state: 'failing', entity: `dark-${metadata.name}`, label: `${label} ${labels.outage}` }
       : { state, entity: item.id, label }),
   };
+}
+
+/** The pod's request for the resource that the picture is about. */
+export function formatRequest({ show }: PlacementContext, { requests }: PlacementPod): string {
+  return show.has('memory')
+    ? formatResourceAmount('memory', requests.memory ?? 0)
+    : formatCpu(requests.cpu);
 }
 
 /** A generated name is `shop pk`, and `web-2` is spelled as the sentences spell it. */
@@ -93,7 +105,8 @@ export function getShortName({ podNames, show }: PlacementContext, { pod }: Plac
 function getPodNote(ctx: PlacementContext, item: PlacementPod): string {
   const { show, labels, nodes } = ctx;
   const { metadata, spec } = item.pod;
-  const priority = show.has('priorities') ? labels.priority(spec.priority ?? 0) : '';
+  const priority =
+    show.has('priorities') || show.has('memory') ? labels.priority(spec.priority ?? 0) : '';
   if (metadata.deletionTimestamp !== undefined) return `${priority && `${priority}, `}Terminating`;
   if (priority !== '') return priority;
   if (

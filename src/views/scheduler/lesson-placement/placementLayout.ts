@@ -40,7 +40,7 @@ export function layoutPlacement(input: PlacementInput): readonly Mark[] {
   const marks = [
     ...layoutWithOmissions(layout, { ...inside, height: inside.height - footer.height }, ctx.lang),
     ...footer.marks,
-    ...(arrange === layoutLessonBins ? [] : layoutElapsedTime(ctx, inside)),
+    ...(arrange === layoutLimits ? layoutElapsedTime(ctx, inside) : []),
   ].filter(({ layer }) => layer === '' || show.has(layer));
   const highlighted = [input.selection, ...footer.countedNodeIds].reduce(highlightMarks, marks);
   return [...highlighted, ...layoutHandles(ctx, marks)];

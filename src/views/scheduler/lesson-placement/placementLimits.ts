@@ -22,9 +22,9 @@ import { measureText, truncateEnd } from '../../../viz/text';
 import { mapTexts } from '../../map/mapTexts';
 import { readUsersVerdict, USERS_TONES } from '../../map/usersLine';
 import { type LimitGauge, layoutLimitGauge } from './limitGauge';
-import type { PlacementContext } from './placementContext';
+import { layoutLessonBins } from './placementBins';
+import { focusOnPod, type PlacementContext } from './placementContext';
 import { layoutNote } from './placementItems';
-import { layoutRequestBin } from './requestBin';
 import { resourceTexts } from './resourceTexts';
 import { findSubmittedPod, type SubmittedPod, sumResource } from './submittedPod';
 
@@ -32,8 +32,9 @@ const GAP = 6;
 /** Column widths for the node, the zoom lines, the enlarged pod, and its users. */
 const COLUMNS = {
   wide: [{ min: 180, max: 230 }, 30, { min: 290, max: 480, grow: 4 }, 100],
-  narrow: [{ min: 108, max: 180 }, 8, { min: 230, grow: 4 }, 0],
+  narrow: [{ min: 120, max: 200, grow: 2 }, 6, { min: 220, grow: 3 }, 0],
 } as const;
+const SCHEDULER_LAYERS = ['nodes', 'waiting', 'pods', 'verdicts', 'use', 'limits'];
 const POD = { header: 30, padding: 12, radius: 14 };
 const USERS = { rowHeight: 24, count: 3, band: 8 };
 
@@ -51,14 +52,15 @@ export function layoutLimits(ctx: PlacementContext, space: Area): Mark[] {
   const [binTitle, binBox] = splitOffTitle(texts.schedulerTitle, 'scheduler', left);
   const [podTitle, podArea] = splitOffTitle(texts.kernelTitle, 'kubelet', right);
   const [podBox, below] = splitStack(podArea, [{}, isNarrow ? USERS.rowHeight : 0], { gap: GAP });
-  const bin = layoutRequestBin(ctx, node, pod, binBox);
+  const bin = layoutSchedulerSide(ctx, node, pod, binBox);
+  const block = bin.find(({ key }) => key === pod.item.id);
   const [cpu] = readGauges(ctx, node, pod);
   const [first, , rest] = split(controlRow);
   return assignLayer('limits', [
     binTitle,
     podTitle,
-    ...bin.marks,
-    ...layoutZoomLines(bin.block, podBox),
+    ...bin,
+    ...(block ? layoutZoomLines(block, podBox) : []),
     ...layoutEnlargedPod(ctx, node, pod, podBox),
     ...layoutUsers(ctx, cpu.needed > cpu.used, isNarrow ? below : beside),
     ...controls.flatMap((control, i) => {
@@ -66,6 +68,27 @@ export function layoutLimits(ctx: PlacementContext, space: Area): Mark[] {
       return createControl(control, cell, cell.width);
     }),
   ]);
+}
+
+/** The usual queue, verdict and node, about this pod alone. */
+function layoutSchedulerSide(
+  ctx: PlacementContext,
+  node: PlacementNode,
+  { stored }: SubmittedPod,
+  box: Area,
+): Mark[] {
+  const ofExperiment = ctx.show.has('controls') ? ['controls'] : [];
+  const show = new Set([...SCHEDULER_LAYERS, ...ofExperiment]);
+  const side: PlacementContext = {
+    ...focusOnPod({ ...ctx, subject: null, review: null }, stored),
+    show,
+    allLayers: show,
+    controls: undefined,
+    spread: undefined,
+    nodes: [node],
+    podGroups: stored ? [[stored]] : [],
+  };
+  return layoutLessonBins(side, box).map((mark) => ({ ...mark, layer: 'limits' }));
 }
 
 function splitOffTitle(text: string, tone: Tone, column: Area): [title: Mark, below: Area] {

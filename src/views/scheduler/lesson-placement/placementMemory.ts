@@ -9,45 +9,39 @@ import type {
   PlacementPod,
 } from '../../../sim/cluster/inspection/scheduler/placementView';
 import { type Area, area } from '../../../viz/geometry';
-import { createKitMark } from '../../../viz/kit/kitMark';
+import { BASE_FONT_SIZE, createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
-import { createBarParts, createNodeMark } from '../../../viz/kit/node';
+import { createBarParts } from '../../../viz/kit/node';
 import { buildRect } from '../../../viz/kit/paths';
-import { createPodMark } from '../../../viz/kit/pod';
 import type { Mark } from '../../../viz/marks';
 import { keepHighest } from '../../../viz/omissions';
+import { splitRow, splitStack } from '../../../viz/stack';
+import { fillColumns, type NodeColumn } from '../node-columns/layoutNodeColumns';
+import { schedulerLevelTexts } from '../node-columns/schedulerTexts';
 import {
   compareByAge,
   hasTerminated,
-  isUnscheduled,
   listNodePods,
   type PlacementContext,
 } from './placementContext';
-import { buildNodeItem, buildPodItem } from './placementItems';
+import { buildPodItem, getPodMarkKey } from './placementItems';
+import { toBlock, toPictureNode } from './placementNodes';
+import { layoutQueues, measureQueues } from './placementQueue';
 
 const PADDING = 10;
-const HEADER_HEIGHT = 30;
+const HEADER_HEIGHT = 28;
 const TOTAL = { height: 42, barHeight: 16 };
-const ROW = {
-  podWidth: 76,
-  priorityWidth: 88,
-  textWidth: 190,
-  barHeight: 14,
-  narrowBarHeight: 8,
-  maxCount: 4,
-};
+const ROW = { podWidth: 180, textWidth: 190, barHeight: 14, narrowBarHeight: 7, usualCount: 4 };
 const LAYER = 'memory';
 
 const MEBIBYTE = 2 ** 20;
-const MIN_ROW_HEIGHT = { narrow: 34, wide: 25 };
-const MAX_ROW_HEIGHT = { narrow: 46, wide: 36 };
-const GAP = { belowTotals: 6, belowRows: 4, afterPod: 6, beforeBar: 8 };
+const MIN_ROW_HEIGHT = 26;
+const GAP = 6;
+const MAX_NODE_HEIGHT = 250;
 /** The height of the title above each of the two total bars. */
 const TOTAL_TITLE_HEIGHT = 20;
 /** The red line at a limit reaches `overhang` above and below its bar. */
 const LIMIT_LINE = { width: 2, overhang: 3 };
-/** Vertical offsets from the top of a pod's row. On a narrow canvas, the bar is below the texts. */
-const ROW_Y = { text: 12, bar: 5, narrowBar: 25 };
 
 const formatMemory = (bytes = 0) => `${Math.round(bytes / MEBIBYTE)}Mi`;
 
@@ -57,48 +51,53 @@ const getUsedBytes = ({ memory }: PlacementNode, { pod }: PlacementPod) =>
 export function layoutMemory(ctx: PlacementContext, space: Area): Mark[] {
   const [node] = ctx.nodes;
   if (node?.memory === undefined) return [];
-  const podsOnNode = ctx.pods
-    .filter(({ pod }) => pod.spec.nodeName === node.name)
-    .sort(compareByAge);
-  // If there are more than `ROW.maxCount` pods, omit terminated pods, oldest first.
-  const omitted = podsOnNode
-    .filter(hasTerminated)
-    .slice(0, Math.max(0, podsOnNode.length - ROW.maxCount));
-  const rowsTop = HEADER_HEIGHT + 2 * TOTAL.height + GAP.belowTotals;
-  const freeHeight = space.height - rowsTop - PADDING;
-  const capacity = Math.floor(freeHeight / MIN_ROW_HEIGHT[ctx.isNarrow ? 'narrow' : 'wide']) - 1;
-  const pods = keepHighest(
-    podsOnNode.filter((item) => !omitted.includes(item)),
-    Math.max(ROW.maxCount, capacity),
-    (item) => getUsedBytes(node, item),
-  );
-  const rowCount = Math.max(ROW.maxCount, pods.length);
-  const rowHeight = Math.min(
-    ctx.isNarrow ? MAX_ROW_HEIGHT.narrow : MAX_ROW_HEIGHT.wide,
-    freeHeight / (rowCount + 1),
-  );
-  // One more row, above the node, is for a pod that waits to be scheduled.
-  const box = area(
-    space.x,
-    space.y + rowHeight,
-    space.width,
-    rowsTop + rowCount * rowHeight + GAP.belowRows,
-  );
-  const inside = area(box.x + PADDING, box.y, box.width - 2 * PADDING, rowHeight);
+  const [queue, box] = splitStack(space, [measureQueues(ctx), { max: MAX_NODE_HEIGHT }], {
+    gap: GAP,
+  });
+  const rowsHeight = box.height - HEADER_HEIGHT - 2 * TOTAL.height - GAP;
+  const pods = listRowPods(ctx, node, Math.floor(rowsHeight / MIN_ROW_HEIGHT));
+  const column: NodeColumn = {
+    node: toPictureNode(ctx, node),
+    pods: pods.map((item) => ({ ...toBlock(ctx, item), hasOnlyNotes: true })),
+    hasHandles: true,
+    status: '',
+    reservedHeight: 2 * TOTAL.height,
+    reservedWidth: box.width - ROW.podWidth,
+    slotCount: Math.max(ROW.usualCount, pods.length),
+  };
+  const { marks } = fillColumns([column], [box], schedulerLevelTexts[ctx.lang]);
+  const [, inside] = splitRow(box, [PADDING, {}, PADDING]);
   // All pods' bars share one scale.
   const fullBarBytes = Math.max(
     node.memory.capacityBytes / 2,
     ...ctx.pods.flatMap((item) => [item.requests.memory ?? 0, getUsedBytes(node, item)]),
   );
-  const layoutRowAt = (item: PlacementPod, y: number) =>
-    layoutPodRow(ctx, node, item, { ...inside, y }, fullBarBytes);
-  const waiting = ctx.pods.find(isUnscheduled);
+  const drawn = [...layoutQueues({ ...ctx, podGroups: [] }, queue).marks, ...marks];
+  const rows = pods.flatMap((item) => {
+    const block = marks.find(({ key }) => key === getPodMarkKey(ctx, item));
+    if (block === undefined) return [];
+    const [, row] = splitRow({ ...inside, y: block.y, height: block.height }, [
+      ROW.podWidth - PADDING,
+      {},
+    ]);
+    return layoutPodRow(ctx, node, item, row, fullBarBytes);
+  });
   return [
-    createNodeMark(buildNodeItem(ctx, node), box),
+    ...drawn.map((mark) => ({ ...mark, layer: mark.key === node.id ? 'nodes' : LAYER })),
     ...layoutTotals(ctx, node, { ...inside, y: box.y + HEADER_HEIGHT }),
-    ...pods.flatMap((item, i) => layoutRowAt(item, box.y + rowsTop + i * rowHeight)),
-    ...(waiting ? layoutRowAt(waiting, space.y) : []),
+    ...rows,
   ];
+}
+
+/** Terminated pods give up their rows first, the oldest first, and then those that use the least. */
+function listRowPods(ctx: PlacementContext, node: PlacementNode, capacity: number): PlacementPod[] {
+  const pods = ctx.pods.filter(({ pod }) => pod.spec.nodeName === node.name).sort(compareByAge);
+  const omitted = pods.filter(hasTerminated).slice(0, Math.max(0, pods.length - ROW.usualCount));
+  return keepHighest(
+    pods.filter((item) => !omitted.includes(item)),
+    Math.max(ROW.usualCount, capacity),
+    (item) => getUsedBytes(node, item),
+  );
 }
 
 /**
@@ -163,7 +162,7 @@ function layoutTotals(ctx: PlacementContext, node: PlacementNode, { x, y, width 
   });
 }
 
-/** Draws one pod's row, with a pale bar for its memory request and a solid bar for its usage. */
+/** Draws the row beside a pod, with a pale bar for its memory request and a solid bar for its usage. */
 function layoutPodRow(
   ctx: PlacementContext,
   node: PlacementNode,
@@ -172,34 +171,31 @@ function layoutPodRow(
   fullBarBytes: number,
 ): Mark[] {
   const { labels, isNarrow } = ctx;
-  const { metadata, spec, status } = item.pod;
+  const { metadata, status } = item.pod;
   const pod = buildPodItem(ctx, item);
   const [used, request] = [getUsedBytes(node, item), item.requests.memory ?? 0];
   const disruption = status.conditions?.find(({ type }) => type === 'DisruptionTarget')?.reason;
   // For an evicted or preempted pod, the cause is shown instead of its usage and request.
   const disruptionText = labels.disruptions[disruption ?? ''];
   const amounts = labels.memoryUse(used === 0 ? '' : formatMemory(used), formatMemory(request));
+  // A narrow row names the unit once.
+  const shownAmounts = isNarrow ? amounts.replace('Mi,', ',') : amounts;
   const label =
     disruptionText === undefined
       ? `${metadata.name}: ${amounts}`
       : (status.message ?? pod.label ?? '');
   const common = { layer: LAYER, label };
-  const middle = row.y + ROW_Y.text;
-  const barX = row.x + ROW.podWidth + ROW.priorityWidth + GAP.beforeBar;
-  const bar = isNarrow
-    ? area(row.x, row.y + ROW_Y.narrowBar, row.width, ROW.narrowBarHeight)
-    : area(barX, row.y + ROW_Y.bar, row.x + row.width - ROW.textWidth - barX, ROW.barHeight);
+  // On a narrow canvas, the bar is below the text.
+  const [line, bar] = isNarrow
+    ? splitStack(row, [{}, ROW.narrowBarHeight])
+    : [row, splitStack(splitRow(row, [{}, ROW.textWidth])[0], [{}, ROW.barHeight, {}])[1]];
+  const middle = line.y + line.height / 2;
   const toWidth = (bytes: number) => (bar.width * bytes) / fullBarBytes;
   const requestPart = {
     path: buildRect(area(0, 0, toWidth(request), bar.height)),
     ...({ fill: 'tint', stroke: 'tone', strokeWidth: 0.8 } as const),
   };
   return [
-    createPodMark({ ...pod, layer: LAYER, label }, row, { width: ROW.podWidth }),
-    createLabelMark(
-      { ...common, id: `priority-${metadata.uid}`, text: labels.priority(spec.priority ?? 0) },
-      { x: row.x + ROW.podWidth + GAP.afterPod, y: middle },
-    ),
     createKitMark('label', { ...common, id: `request-${metadata.uid}` }, pod.tone, bar, {
       parts: hasTerminated(item) || request === 0 ? [] : [requestPart],
     }),
@@ -214,10 +210,12 @@ function layoutPodRow(
       {
         ...common,
         id: `amounts-${metadata.uid}`,
-        text: disruptionText ?? amounts,
+        text: disruptionText ?? shownAmounts,
         style: disruptionText === undefined ? 'right' : 'right strong no',
       },
       { x: row.x + row.width, y: middle },
+      BASE_FONT_SIZE,
+      row.width,
     ),
   ];
 }

@@ -3,6 +3,7 @@
  * requests), with tags for labels and taints, inside the frames of their zones.
  */
 
+import type { PictureNode } from '../../../scenario/levels/roles/scheduler';
 import { sumBy } from '../../../sim/base/kernel/lists';
 import type {
   PlacementNode,
@@ -34,10 +35,12 @@ import {
   buildNodeTags,
   buildPodItem,
   describeRequirements,
+  formatRequest,
   getPodMarkKey,
   getShortName,
 } from './placementItems';
 import { formatCpu } from './placementTexts';
+import { buildUsageTags, describeUsage, measureUsageGauge } from './placementUsage';
 import { describeVersion } from './rolloutPods';
 import { countCeilingSlots } from './spreadCounts';
 import { measureTaintMatch } from './taintMatch';
@@ -125,22 +128,23 @@ function listRelativeWidths({ nodes, spread, show }: PlacementContext, { width }
   return sizes.map((size) => Math.min(maxWidth, size / minCpu));
 }
 
-function buildColumn(ctx: PlacementContext, node: PlacementNode, box: Area): NodeColumn {
+export function toPictureNode(ctx: PlacementContext, node: PlacementNode): PictureNode {
   const { isClosed, isNotReady: isOff = false } = buildNodeItem(ctx, node);
-  const tags =
-    isOff && hasDomains(ctx) ? [] : [...buildErasedTags(ctx, node), ...buildNodeTags(ctx, node)];
-  const taints = (node.node.spec.taints ?? []).map(({ key }) => key);
+  const taints = isClosed ? (node.node.spec.taints ?? []).map(({ key }) => key) : [];
   const milliCpu = node.allocatable.cpu ?? 0;
-  const hasOptionalStatus = ctx.spread !== undefined || hasUsage(ctx) || ctx.show.has('terms');
+  return { name: node.name, zone: '', milliCpu, taints, isReady: true, isOff };
+}
+
+function buildColumn(ctx: PlacementContext, node: PlacementNode, box: Area): NodeColumn {
+  const isOff = isHostOff(ctx, node.name);
+  const tags =
+    isOff && hasDomains(ctx)
+      ? []
+      : [...buildErasedTags(ctx, node), ...buildNodeTags(ctx, node), ...buildUsageTags(ctx, node)];
+  const hasOptionalStatus =
+    ctx.spread !== undefined || (hasUsage(ctx) && !ctx.show.has('pods')) || ctx.show.has('terms');
   return {
-    node: {
-      name: node.name,
-      zone: '',
-      milliCpu,
-      taints: isClosed ? taints : [],
-      isReady: true,
-      isOff,
-    },
+    node: toPictureNode(ctx, node),
     pods: listNodePods(ctx, node)
       .filter((item) => ctx.spread?.pods.includes(item) ?? true)
       .map((item) => toBlock(ctx, item)),
@@ -151,11 +155,12 @@ function buildColumn(ctx: PlacementContext, node: PlacementNode, box: Area): Nod
     hasHandles: true,
     gauges: ctx.show.has('capacity') ? listGauges(ctx, node) : [],
     reservedHeight: measureTaintMatch(ctx, node),
+    reservedWidth: measureUsageGauge(ctx, box),
     ...(hasOptionalStatus && { status: describeStatus(ctx, node, box) }),
   };
 }
 
-/** Skew and usage show the free CPU only with `free`, and scores also where it takes no line. */
+/** Skew, and usage without pods, show the free CPU only with `free`, and scores also where it takes no line. */
 function describeStatus(ctx: PlacementContext, node: PlacementNode, box: Area): string {
   const { off, freeCpu } = schedulerLevelTexts[ctx.lang];
   if (isHostOff(ctx, node.name)) return off;
@@ -165,7 +170,7 @@ function describeStatus(ctx: PlacementContext, node: PlacementNode, box: Area): 
   return showsFree ? freeCpu(freeMilliCpu / MILLI_CPU_PER_CPU) : '';
 }
 
-function listGauges({ review }: PlacementContext, node: PlacementNode): ResourceGauge[] {
+function listGauges({ review, nodes }: PlacementContext, node: PlacementNode): ResourceGauge[] {
   const result =
     review?.node === '' ? review.nodes.find(({ name }) => name === node.name) : undefined;
   const lacking = result?.refusals.flatMap(({ operands }) =>
@@ -175,6 +180,7 @@ function listGauges({ review }: PlacementContext, node: PlacementNode): Resource
     resource,
     requested: node.requested[resource] ?? 0,
     total: node.allocatable[resource] ?? 0,
+    scaleMax: Math.max(...nodes.map(({ allocatable }) => allocatable[resource] ?? 0)),
     isLacking: lacking?.includes(resource) ?? false,
   })).filter(({ total }) => total > 0);
 }
@@ -231,18 +237,21 @@ export function toBlock(ctx: PlacementContext, item: PlacementPod): PodBlock {
       ...notes,
       ...describeRequirements(ctx, item),
       ...(limit?.notes ?? []),
+      ...describeUsage(ctx, item),
     ].filter(Boolean),
     needsNotes: true,
+    ...(ctx.show.has('memory') && { request: formatRequest(ctx, item) }),
+    isUnschedulable: status === 'Pending',
     ...(ctx.show.has('controls') ? { prefersNote: true } : { handleSpace: DELETE_SPACE }),
   };
 }
 
 function describeLimit({ show, labels }: PlacementContext, { pod }: PlacementPod) {
-  if (!show.has('use')) return undefined;
+  if (!show.has('use') || show.has('limits')) return undefined;
   const limit = sumBy(pod.spec.containers, ({ resources }) => toMilliValue(resources?.limits?.cpu));
   if (limit === 0) return undefined;
   const notes = [`limit: ${formatCpu(limit)}`];
-  return { notes, label: `(${notes.join(', ')}) ${labels.usageHints.limit}` };
+  return { notes, label: `(${notes.join(', ')}) ${labels.limitHint}` };
 }
 
 /** The time that a pod has left on its node. */
@@ -256,12 +265,12 @@ function describeTimer({ show, labels, instant }: PlacementContext, { countdown 
   };
 }
 
-/** Shortens a tag to fit, by dropping first its icon and then a taint's key. */
+/** Shortens a tag to fit, by dropping first its icon and then its key. */
 function shortenTag(tag: TagItem, width: number): TagItem {
   const { icon, isCode, ...plain } = tag;
-  const effectOnly = {
+  const withoutKey = {
     ...plain,
-    text: truncateEnd(tag.text.replace(/.*:(?=\S)/, ''), BASE_FONT_SIZE, width + 4),
+    text: truncateEnd(tag.text.replace(/.*: ?/, ''), BASE_FONT_SIZE, width + 4),
   };
-  return [tag, plain].find((variant) => measureTag(variant).width <= width) ?? effectOnly;
+  return [tag, plain].find((variant) => measureTag(variant).width <= width) ?? withoutKey;
 }

@@ -4,9 +4,7 @@
  */
 
 import { range } from 'd3-array';
-import { sumBy } from '../../../sim/base/kernel/lists';
 import type { PlacementPod } from '../../../sim/cluster/inspection/scheduler/placementView';
-import { toMilliValue } from '../../../sim/kube/api/quantity';
 import { type Area, getCenter, type Point } from '../../../viz/geometry';
 import { FADE_SPLIT_FRACTION } from '../../../viz/interpolateMarks';
 import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
@@ -35,27 +33,30 @@ import {
 } from './placementItems';
 import { getNodeLayer, toBlock } from './placementNodes';
 import { listSchedulerQueues, type SchedulerQueue } from './placementSchedulers';
-import { getPull } from './placementScores';
+import { describeResourceScoring, getPull } from './placementScores';
+import { findSubmittedPod, sumResource } from './submittedPod';
 
 /** By the lines of text that a waiting pod has room for. */
 const BAND_HEIGHT = { oneLine: 30, twoLines: 42, threeLines: 56 };
 const BAND_GAP = 3;
 /** With these layers, the nodes need the height more than the queue does. */
-const TALL_NODE_LAYERS = ['terms', 'taintMatch', 'rollout'];
+const TALL_NODE_LAYERS = ['terms', 'taintMatch', 'rollout', 'limits'];
 const ELAPSED_WIDTH = 84;
 /** The replicas of a spread constraint are alike, so they need little more than a name. */
 const SLOT_WIDTH = { replica: 56, withoutHandle: 68, min: 100, max: 150, wide: 180 };
 
 interface QueueEntry {
   readonly block: PodBlock;
-  /** Absent for a replica that does not exist yet. */
+  /** Absent for a pod that does not exist yet. */
   readonly item?: PlacementPod;
 }
 
 function measureBand(ctx: PlacementContext): number {
   const { show, allLayers, isNarrow } = ctx;
   if (hasSchedulers(ctx)) return BAND_HEIGHT.twoLines;
-  if (comparesWorkloads(show)) return BAND_HEIGHT.threeLines;
+  // A waiting pod then has a line for its other requests, or for its limit.
+  if (comparesWorkloads(show) || (show.has('use') && !show.has('limits')))
+    return BAND_HEIGHT.threeLines;
   const isLow =
     allLayers.has('talk') ||
     (isNarrow && hasDomains(ctx)) ||
@@ -70,7 +71,7 @@ function listQueues(ctx: PlacementContext): SchedulerQueue[] {
     {
       id: 'queue',
       layer: getNodeLayer(ctx),
-      title: ['kube-scheduler'],
+      title: ['kube-scheduler', ...describeResourceScoring(ctx)],
       tone: 'scheduler',
       pods: listNewPods(ctx),
     },
@@ -116,7 +117,9 @@ function layoutBand(ctx: PlacementContext, queue: SchedulerQueue, band: Area, is
     hasSchedulers(ctx) ? titleWidth : 0,
     QUEUE_PADDING + (elapsed ? ELAPSED_WIDTH : 0),
   ]);
-  const entries = ctx.spread ? listReplicas(ctx, ctx.spread) : toEntries(ctx, queue.pods);
+  const entries = ctx.spread
+    ? listReplicas(ctx, ctx.spread)
+    : [...listUnstoredPod(ctx), ...toEntries(ctx, queue.pods)];
   const { marks, subjectSlot } = layoutSlots(ctx, entries, slotsArea);
   const used = measureMarks(marks);
   const hasTitle = hasSchedulers(ctx) || used.x + used.width + titleWidth <= clock.x;
@@ -140,15 +143,21 @@ function toEntries(ctx: PlacementContext, pods: readonly PlacementPod[]): QueueE
   return pods.map((item) => ({ item, block: toBlock(ctx, item) }));
 }
 
+/** With `limits`, the pod that kubectl has sent is drawn before it is stored, or after its rejection. */
+function listUnstoredPod(ctx: PlacementContext): QueueEntry[] {
+  const pod = ctx.show.has('limits') ? findSubmittedPod(ctx) : undefined;
+  if (pod === undefined || pod.stored) return [];
+  const milliCpu = sumResource(pod.containers, 'requests', 'cpu');
+  return [{ block: { ...pod.item, name: pod.name, milliCpu, notes: [] } }];
+}
+
 /**
  * Lists the waiting and future replicas in reverse, so that the others stay in place when one is
  * scheduled.
  */
 function listReplicas(ctx: PlacementContext, spread: Spread): QueueEntry[] {
   const { pods, replicas, app, template } = spread;
-  const milliCpu = sumBy(template?.spec.containers ?? [], ({ resources }) =>
-    toMilliValue(resources?.requests?.cpu),
-  );
+  const milliCpu = sumResource(template?.spec.containers ?? [], 'requests', 'cpu');
   const desired = range(pods.length, replicas).map(
     (i): QueueEntry => ({
       block: {

@@ -3,6 +3,11 @@
  * every plugin that matters, and `rope` reveals two of them step by step.
  */
 
+import { getEnabledPlugins } from '../../../sim/control-plane/scheduler/profileConfig';
+import {
+  DEFAULT_SCHEDULER,
+  getSchedulerName,
+} from '../../../sim/control-plane/scheduler/schedulerConfig';
 import type { NodeScore } from '../../../sim/control-plane/scheduler/types';
 import { type Area, clamp } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';
@@ -60,6 +65,22 @@ export function layoutScores(ctx: PlacementContext, drawn: readonly Mark[], row:
     return bin ? layoutScoreLines(table, name, { ...row, x: bin.x, width: bin.width }) : [];
   });
   return assignLayer(show.has('rope') ? 'rope' : 'terms', marks);
+}
+
+/** With `weights`, names the strategy and weight of NodeResourcesFit, unless both are the defaults. */
+export function describeResourceScoring({ show, instant }: PlacementContext): string[] {
+  if (!show.has('weights')) return [];
+  const scheduler = [...instant.objects.values()]
+    .filter((view) => view.kind === 'scheduler')
+    .find(({ strategies }) => DEFAULT_SCHEDULER in strategies);
+  const profile = scheduler?.configuration.profiles.find(
+    (item) => getSchedulerName(item) === DEFAULT_SCHEDULER,
+  );
+  const plugins = profile ? getEnabledPlugins(profile, 'score') : [];
+  const plugin = plugins.find(({ name }) => name === REVEALED_PLUGINS.room);
+  const strategy = scheduler?.strategies[DEFAULT_SCHEDULER];
+  if (plugin === undefined || (strategy === 'LeastAllocated' && plugin.weight === 1)) return [];
+  return [`${strategy} × ${plugin.weight}`];
 }
 
 /** Says which pod the scores are about, where they have taken the place of the queue. */

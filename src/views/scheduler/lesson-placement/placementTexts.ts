@@ -28,7 +28,6 @@ const en = {
     TaintToleration: 'reserved',
     NodeResourcesFit: 'no room',
   } as Readonly<Record<string, string>>,
-  free: (cpu: string) => `${cpu} free`,
   label: 'a label. Pods can select nodes that have it.',
   effects: {
     NoSchedule: 'no new pod is scheduled here unless it tolerates this taint.',
@@ -84,17 +83,12 @@ const en = {
   noResponse: 'No response',
   peerDown: (peer: string) => `The node of ${peer} is off.`,
 
-  busy: (percent: number) => `Used: ${percent}%`,
-  used: (used: number, total: string, percent: number) => `Used: ${used} of ${total} (${percent}%)`,
-  requestedSum: (sum: number, total: string) => `Requested: ${sum} of ${total}`,
-  usedPart: ' (dark: used)',
+  usedAndRequested: (used: number, requested: number, total: string) =>
+    `${used} used, ${requested} requested of ${total}`,
   uses: (pod: string, used: string, request: string) =>
     `${pod} uses ${used} and requests ${request}.`,
-  usageHints: {
-    use: 'The CPU that the containers really use. The scheduler does not see it.',
-    pods: 'The sum of the pods’ requests. The scheduler compares only this.',
-    limit: 'A request reserves CPU. A limit only caps what the running pod may use.',
-  },
+  usageHint: 'The CPU that the containers really use. The scheduler does not see it.',
+  limitHint: 'A request reserves CPU. A limit only caps what the running pod may use.',
 
   memoryTotals: {
     used: {
@@ -152,7 +146,6 @@ const ko: PlacementTexts = {
     TaintToleration: '전용 노드',
     NodeResourcesFit: '자리 부족',
   },
-  free: (cpu) => `${cpu} 남음`,
   label: '레이블이에요. 파드는 이 레이블이 있는 노드를 선택할 수 있어요.',
   effects: {
     NoSchedule: '톨러레이션이 없는 새 파드는 여기에 배치되지 않아요.',
@@ -201,16 +194,10 @@ const ko: PlacementTexts = {
   noResponse: '응답 없음',
   peerDown: (peer) => `${peer} 파드의 노드가 꺼져 있어요.`,
 
-  busy: (percent) => `사용량: ${percent}%`,
-  used: (used, total, percent) => `사용량: ${total} 중 ${used} (${percent}%)`,
-  requestedSum: (sum, total) => `요청량: ${total} 중 ${sum}`,
-  usedPart: ' (진한 색: 사용량)',
+  usedAndRequested: (used, requested, total) => `${total} 중 사용량 ${used}, 요청량 ${requested}`,
   uses: (pod, used, request) => `${pod}: ${request}만큼 요청했고 ${used}만큼 써요.`,
-  usageHints: {
-    use: '컨테이너가 실제로 쓰는 CPU예요. 스케줄러는 이 값을 보지 않아요.',
-    pods: '파드의 요청량을 더한 값이에요. 스케줄러는 이 값만 비교해요.',
-    limit: '요청량은 CPU를 예약해요. limit은 실행 중인 파드의 사용량만 제한해요.',
-  },
+  usageHint: '컨테이너가 실제로 쓰는 CPU예요. 스케줄러는 이 값을 보지 않아요.',
+  limitHint: '요청량은 CPU를 예약해요. limit은 실행 중인 파드의 사용량만 제한해요.',
 
   memoryTotals: {
     used: {

@@ -25,7 +25,6 @@ const en = {
   uses: (amount: string) => `uses ${amount}`,
   restarts: (count: number) => formatCount(count, 'restart'),
   borrows: (amount: string) => `borrows ${amount}`,
-  lent: (pod: string) => `lent to ${pod}`,
   tooSlow: 'too slow',
   rejected: 'Rejected by the API server',
   notRunning: 'Not running',
@@ -42,8 +41,7 @@ const en = {
   qosHint:
     'The quality of service class is Guaranteed if every container sets both CPU and memory with requests equal to limits, BestEffort with none set, and otherwise Burstable. A missing request defaults to its limit.',
   usersHint: (served: number, failed: number) => `${served} served and ${failed} failed so far.`,
-  nodeSize: (cpu: string) => `Node: ${cpu}`,
-  limitSum: (cpu: string) => `Limits: ${cpu}`,
+  limitSum: (cpus: number, size: string) => `Limits: ${cpus} CPU, on a node with ${size}`,
   limitSumHint: 'The sum of the pods’ CPU limits. Nothing keeps it within the node’s size.',
 };
 
@@ -57,7 +55,6 @@ const ko: typeof en = {
   uses: (amount) => `${amount} 사용`,
   restarts: (count) => `재시작 ${count}번`,
   borrows: (amount) => `${amount} 빌림`,
-  lent: (pod) => `${pod}에 빌려줌`,
   tooSlow: '너무 느림',
   rejected: 'API 서버가 거부',
   notRunning: '실행 전',
@@ -72,8 +69,7 @@ const ko: typeof en = {
   qosHint:
     '서비스 품질 클래스예요. 모든 컨테이너가 CPU와 메모리를 둘 다 적고 요청량이 limit과 같으면 Guaranteed, 아무것도 적지 않으면 BestEffort, 그 밖에는 Burstable이에요. 요청량을 생략하면 limit과 같은 값이 돼요.',
   usersHint: (served, failed) => `지금까지 ${served}건 성공, ${failed}건 실패했어요.`,
-  nodeSize: (cpu) => `노드: ${cpu}`,
-  limitSum: (cpu) => `limit 합계: ${cpu}`,
+  limitSum: (cpus, size) => `limit 합계 ${cpus} CPU, 노드는 ${size}`,
   limitSumHint: '파드의 CPU limit을 모두 더한 값이에요. 노드 크기보다 커도 돼요.',
 };
 

@@ -47,7 +47,7 @@ export function findSubmittedPod(ctx: PlacementContext): SubmittedPod | undefine
     state: rejection ? 'failing' : 'pending',
     label: rejection || ctx.labels.pod(name, request, ''),
     ...(stored && buildPodItem(ctx, stored)),
-    id: `submitted-${name}`,
+    id: sent.id,
     layer: '',
   };
   const expected = {

@@ -18,7 +18,7 @@ import { placeColumns } from './placeColumns';
 import { createPodBlockMark, type PodBlock } from './podBlock';
 import { createResourceGauge, GAUGE_HEIGHT, type ResourceGauge } from './resourceGauge';
 import type { SchedulerLevelTexts } from './schedulerTexts';
-import { layoutSmallPods } from './smallPods';
+import { layoutSmallPods, SMALL_POD_ROW_HEIGHT } from './smallPods';
 
 const NAME_HEIGHT = 30;
 const TAG_HEIGHT = 24;
@@ -70,6 +70,8 @@ export interface NodeColumn {
   readonly status?: string;
   /** The height to keep free above the node's CPUs, for the caller's own marks. */
   readonly reservedHeight?: number;
+  /** The width to keep free at the right of the pods, for the caller's own marks. */
+  readonly reservedWidth?: number;
   /**
    * If all pods are drawn at one size instead of by request: the number of blocks that fill the
    * node.
@@ -126,11 +128,19 @@ export function fillColumns(
   const drawn = columns.map((column, i) => {
     const box = areas[i] ?? area(0, 0, width, height);
     // Use the narrowest column's width, so that pods in slots have the same size in every node.
-    const space = getPodSpace(column.node, { ...box, width }, cpuHeight);
+    const { reservedWidth = 0 } = column;
+    const space = getPodSpace(column.node, { ...box, width: width - reservedWidth }, cpuHeight);
     const slots = { ...space, y: space.y + space.height - slotsHeight, height: slotsHeight };
     return {
       node: layoutNode(column, box, cpuHeight, texts),
-      pods: column.slotCount ? fillSlots(column, slots) : stackPods(column, box, cpuHeight),
+      pods: column.slotCount
+        ? fillSlots(column, slots)
+        : stackPods(
+            column,
+            { ...box, width: box.width - reservedWidth },
+            cpuHeight,
+            box.y + measureHeader(column),
+          ),
     };
   });
   // Pods are drawn last, so that a pod that moves in an animation stays on top of the nodes.
@@ -349,6 +359,7 @@ function stackPods(
   { node, pods, hasHandles }: NodeColumn,
   bounds: Area,
   cpuHeight: number,
+  headerBottom: number,
 ): Mark[] {
   const { x, y: podAreaTop, width } = getPodSpace(node, bounds, cpuHeight);
   let bottom = bounds.y + bounds.height - COLUMN_INSET;
@@ -367,7 +378,9 @@ function stackPods(
       return createPodBlockMark(pod, block);
     });
   const smallPods = pods.filter(isSmall);
-  const space = area(x, podAreaTop, width, bottom - podAreaTop);
+  // A nearly full node lends its small pods a row of its header, so that they keep their names.
+  const top = Math.min(podAreaTop, Math.max(headerBottom, bottom - SMALL_POD_ROW_HEIGHT));
+  const space = area(x, top, width, bottom - top);
   const requestedHeight = getHeight(sumBy(smallPods, ({ milliCpu }) => milliCpu));
   return [...blocks, ...layoutSmallPods(smallPods, space, requestedHeight, { listsApps: true })];
 }

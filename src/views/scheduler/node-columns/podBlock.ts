@@ -5,7 +5,7 @@
 
 import { splitPodName } from '../../../explain/podNames';
 import type { PicturePod } from '../../../scenario/levels/roles/scheduler';
-import type { Area } from '../../../viz/geometry';
+import type { Area, Point } from '../../../viz/geometry';
 import { getPodState, getWorkloadTone } from '../../../viz/kit/describePods';
 import { createIcon } from '../../../viz/kit/icons';
 import { createKitMark } from '../../../viz/kit/kitMark';
@@ -25,9 +25,10 @@ const FONT_SIZE = 12;
 const NOTE = { rightMargin: 2, verticalMargins: 6, overhang: 3 };
 /** The space for a delete handle, at the right of a block. */
 export const DELETE_SPACE = 18;
+const DELETE_INSET = 12;
 /** A narrower block with a handle gives up its icon, and then the handle, to keep its name. */
 export const MIN_WIDTH_FOR_ICON = 92;
-export const MIN_WIDTH_FOR_HANDLE = 74;
+const MIN_WIDTH_FOR_HANDLE = 74;
 const ICON = { x: 12, radius: 5 };
 /** The distance between the diagonal lines on a terminating pod. */
 const HATCH_SPACING = 7;
@@ -37,6 +38,8 @@ export interface PodBlock {
   readonly milliCpu: number;
   readonly state: PodState;
   readonly label: string;
+  /** Printed instead of the CPU request, in a picture about another resource. */
+  readonly request?: string;
   /** Lines of text below the name, most important first. Lines that do not fit are omitted. */
   readonly notes: readonly string[];
   readonly entity?: string;
@@ -48,6 +51,8 @@ export interface PodBlock {
   readonly needsNotes?: boolean;
   /** On one line, the first note replaces the request, as it does in a block with a handle. */
   readonly prefersNote?: boolean;
+  /** The scheduler has found no node for it, which the first note says in red. */
+  readonly isUnschedulable?: boolean;
   /** The room that a handle takes at the right of the name. */
   readonly handleSpace?: number;
   /** Shown instead of a generated name. */
@@ -96,7 +101,10 @@ export function createPodBlockMark(pod: PodBlock, bounds: Area): Mark {
   const { name, state, label, entity, id = getPodKey(name) } = pod;
   const title = pod.shortName ?? name;
   const { width, height } = bounds;
-  const hasIcon = !pod.handleSpace || width >= MIN_WIDTH_FOR_ICON;
+  // The icon also gives way if that is enough to keep the name whole.
+  const spare = width - measureText(title, FONT_SIZE, 'strong') - (pod.handleSpace ?? 0);
+  const isIconInTheWay = spare >= PADDING && spare < TEXT_X + PADDING / 2;
+  const hasIcon = !pod.handleSpace || (width >= MIN_WIDTH_FOR_ICON && !isIconInTheWay);
   const handleSpace = width >= MIN_WIDTH_FOR_HANDLE ? (pod.handleSpace ?? 0) : 0;
   const textX = hasIcon ? TEXT_X : handleSpace > 0 ? PADDING - 2 : PADDING / 2;
   const radius = Math.min(MAX_RADIUS, height / 2);
@@ -106,7 +114,9 @@ export function createPodBlockMark(pod: PodBlock, bounds: Area): Mark {
   const cpu =
     (pod.needsNotes && isOneLine && (pod.handleSpace || pod.prefersNote)
       ? pod.notes[0]
-      : undefined) ?? formatCpu(pod.milliCpu);
+      : undefined) ??
+    pod.request ??
+    formatCpu(pod.milliCpu);
   const textWidth = width - textX - (hasIcon ? PADDING / 2 : 1) - handleSpace;
   const isCpuBesideName =
     !pod.isNameAlone &&
@@ -121,6 +131,8 @@ export function createPodBlockMark(pod: PodBlock, bounds: Area): Mark {
     maxNotes,
   );
   const firstLineY = (height - notes.length * LINE_HEIGHT) / 2;
+  const getColor = (note: string) =>
+    pod.isUnschedulable && note === pod.notes[0] ? 'no' : 'quiet';
   const texts: MarkText[] = [
     markText(
       truncateEnd(title, FONT_SIZE, textWidth, 'strong'),
@@ -130,12 +142,20 @@ export function createPodBlockMark(pod: PodBlock, bounds: Area): Mark {
       'strong',
     ),
     ...(isCpuBesideName
-      ? [markText(cpu, width - PADDING - handleSpace, firstLineY, FONT_SIZE, 'right quiet')]
+      ? [
+          markText(
+            cpu,
+            width - PADDING - handleSpace,
+            firstLineY,
+            FONT_SIZE,
+            `right ${getColor(cpu)}`,
+          ),
+        ]
       : []),
     ...notes.flatMap((note, i) => {
       const fitsUnderName = measureText(note, FONT_SIZE) <= noteWidth;
       const x = fitsUnderName ? textX : Math.min(textX, PADDING);
-      const placement = { x, y: firstLineY + (i + 1) * LINE_HEIGHT, className: 'quiet' };
+      const placement = { x, y: firstLineY + (i + 1) * LINE_HEIGHT, className: getColor(note) };
       return fitMarkText([note], [FONT_SIZE], width - x - NOTE.rightMargin, placement);
     }),
   ];
@@ -163,4 +183,10 @@ export function createPodBlockMark(pod: PodBlock, bounds: Area): Mark {
       texts,
     },
   );
+}
+
+/** A pod's delete button is at the end of the line with its name. A narrow pod has none. */
+export function findDeleteCenter({ x, y, width, texts }: Mark): Point | undefined {
+  if (width < MIN_WIDTH_FOR_HANDLE) return undefined;
+  return { x: x + width - DELETE_INSET, y: y + (texts?.[0]?.y ?? 0) };
 }

@@ -10,6 +10,8 @@ export const GIBIBYTE = 2 ** 30;
 /** With the gap below it. */
 export const GAUGE_HEIGHT = 19;
 
+const PADDING = 3;
+
 /** The amounts are in bytes. */
 export interface ResourceGauge {
   readonly resource: 'memory' | 'ephemeral-storage';
@@ -17,6 +19,8 @@ export interface ResourceGauge {
   readonly isLacking?: boolean;
   readonly requested: number;
   readonly total: number;
+  /** What a bar as wide as the node stands for, so that a larger node has a longer bar. */
+  readonly scaleMax: number;
 }
 
 /** Rounds down, so that what it says is free does fit. */
@@ -26,7 +30,7 @@ export function formatGibibytes(bytes: number): string {
 
 export function createResourceGauge(
   node: string,
-  { resource, requested, total, isLacking }: ResourceGauge,
+  { resource, requested, total, scaleMax, isLacking }: ResourceGauge,
   at: Point,
   width: number,
   texts: SchedulerLevelTexts,
@@ -39,15 +43,17 @@ export function createResourceGauge(
     id: `${resource}/${node}`,
     label: texts.gaugeLabel(node, name, free, formatGibibytes(total)),
   };
-  const filled = area(0, 0, width * Math.min(1, requested / total), height);
-  const place = {
-    x: width / 2,
-    y: height / 2,
-    className: isLacking ? 'middle strong no' : 'middle',
-  };
+  const buildBar = (amount: number) => buildRect(area(0, 0, (width * amount) / scaleMax, height));
+  // The text is inside a long bar, and follows a short one.
+  const barWidth = (width * total) / scaleMax;
+  const place = { y: height / 2, className: isLacking ? 'strong no' : '' };
+  const [left, room] = barWidth >= width / 2 ? [0, barWidth] : [barWidth, width - barWidth];
   return createKitMark('box', item, isLacking ? 'fail' : 'muted', area(at.x, at.y, width, height), {
-    body: { radius: 2, fill: 'card', stroke: isLacking ? 'tone' : 'edge', strokeWidth: 0.8 },
-    parts: [{ path: buildRect(filled), fill: 'tint' }],
-    texts: fitMarkText(wordings, [12], width - 4, place),
+    parts: [
+      { path: buildBar(total), fill: 'card' },
+      { path: buildBar(Math.min(requested, total)), fill: 'tint' },
+      { path: buildBar(total), stroke: isLacking ? 'tone' : 'edge', strokeWidth: 0.8 },
+    ],
+    texts: fitMarkText(wordings, [12], room - 2 * PADDING, { ...place, x: left + PADDING }),
   });
 }

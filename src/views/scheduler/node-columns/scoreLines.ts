@@ -19,6 +19,7 @@ export const SCORE_LINE_HEIGHT = 16;
 /** framework.MaxNodeScore. */
 export const MAX_NODE_SCORE = 100;
 const PADDING = 3;
+const WIDEST_SUM = '000 + 000';
 /** These plugins have a line even if they rate all nodes equally, unless they skipped the pod. */
 const LEADING_PLUGINS = ['NodeResourcesFit', 'NodeAffinity'];
 
@@ -143,8 +144,8 @@ function describeSum({ lines, lang }: ScoreLines, score: NodeScore): Line {
   return {
     id: `points/${score.node}/sum`,
     label: texts.sumHint(shared.join(', ')),
-    names: [],
-    numbers: [...(own < score.total ? texts.sum(own, score.total - own) : []), String(own)],
+    names: own < score.total ? texts.sumAndShared : texts.sum,
+    numbers: [own < score.total ? `${own} + ${score.total - own}` : String(own)],
   };
 }
 
@@ -165,8 +166,13 @@ function createLineMark(line: Line, isChosen: boolean, row: Area): Mark {
     ),
     ...fitMarkText(line.numbers.slice(-1), [BASE_FONT_SIZE], room, place),
   ];
-  const nameWidth = room - measureText(number?.text ?? '', BASE_FONT_SIZE, 'strong');
-  const wordings = [...names, truncateEnd(shortestName, BASE_FONT_SIZE, nameWidth)];
+  // Every node's sum has the same wording, however long its number is.
+  const widest = fraction === undefined ? WIDEST_SUM : (number?.text ?? '');
+  const nameWidth = room - measureText(widest, BASE_FONT_SIZE, 'strong');
+  // The name of the sum says nothing once it is cut.
+  const cutName =
+    fraction === undefined ? [] : [truncateEnd(shortestName, BASE_FONT_SIZE, nameWidth)];
+  const wordings = [...names, ...cutName];
   const name = fitMarkText(wordings, [BASE_FONT_SIZE], nameWidth, { x: PADDING, y, className: '' });
   const buildBar = (length: number) => buildRect(area(0, 0.5, length * width, height - 1));
   return createKitMark('label', line, isChosen ? 'scheduler' : 'muted', row, {

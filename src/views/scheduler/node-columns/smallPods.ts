@@ -13,7 +13,7 @@ import { measureText, truncateEnd } from '../../../viz/text';
 import { layoutPodList, listAppNames } from '../../map/layoutPods';
 import { DELETE_SPACE, getPodKey, type PodBlock } from './podBlock';
 
-const ROW_HEIGHT = 22;
+export const SMALL_POD_ROW_HEIGHT = 22;
 const GAP = 3;
 const MIN_WIDTH_FOR_SHORT_NAMES = 88;
 const CELL_SIZES = [18, 14, 10, 7, 5];
@@ -45,7 +45,7 @@ export function layoutSmallPods(
   });
   const named = shortenToFit(items, space.width);
   const width = Math.max(...named.map(measureCapsule));
-  const hasCapsules = width <= space.width && fits(width + GAP, ROW_HEIGHT);
+  const hasCapsules = width <= space.width && fits(width + GAP, SMALL_POD_ROW_HEIGHT);
   const cell =
     CELL_SIZES.find((size) => size <= space.width && fits(size, size)) ?? Math.min(...CELL_SIZES);
   const apps = listAppNames(items);
@@ -61,7 +61,10 @@ export function layoutSmallPods(
     listed ??
     named.map((item, i) =>
       hasCapsules
-        ? createPodMark(item, getPlace(i, width + GAP, ROW_HEIGHT), { size: 'small', width })
+        ? createPodMark(item, getPlace(i, width + GAP, SMALL_POD_ROW_HEIGHT), {
+            size: 'small',
+            width,
+          })
         : createPodMark(item, getPlace(i, cell, cell), { size: 'cell', width: cell }),
     );
   return requestedHeight > 0 ? [band, ...marks] : marks;

@@ -49,7 +49,8 @@ const en = {
     TaintToleration: 'Taints',
   } as TextsByName,
   others: 'Others',
-  sum: (own: number, shared: number) => [`${own} + ${shared} for all`, `${own} + ${shared}`],
+  sum: ['Sum'],
+  sumAndShared: ['Sum + plugins that tie everywhere', 'Sum + other plugins', 'Sum + others'],
   sumHint: (plugins: string) =>
     `The sum of the points above. These plugins rate all nodes equally: ${plugins}.`,
   scale: 'A plugin gives 0 to 100 points, times its weight.',
@@ -107,7 +108,8 @@ const ko: VerdictTexts = {
     TaintToleration: '테인트',
   },
   others: '나머지',
-  sum: (own, shared) => [`${own} + 공통 ${shared}`, `${own} + ${shared}`],
+  sum: ['합계'],
+  sumAndShared: ['합계 + 노드마다 같은 플러그인 점수', '합계 + 다른 플러그인', '합계 + 기타'],
   sumHint: (plugins) => `위 점수의 합이에요. 모든 노드에 같은 점수를 준 플러그인: ${plugins}.`,
   scale: '플러그인마다 0~100점에 가중치를 곱해요.',
   scoreHints: {

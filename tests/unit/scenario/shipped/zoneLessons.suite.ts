@@ -45,7 +45,7 @@ test.each([
   [
     'requests-limits',
     { 'pods.ready': 4, 'machines.node-1.cpu.requested': 0.82, 'machines.node-1.cpu.used': 0.82 },
-    /Requested: 0.82 of 4/,
+    /0.82 used, 0.82 requested of 4/,
   ],
   [
     'near-data',
@@ -108,8 +108,8 @@ function createStepLayout(id: string, number: number, { scenario, seed } = getLe
 }
 
 test.each([
-  ['requests-limits', 4, ['Requested: 3.88 of 4 CPU (dark: used)', 'limit: 8 CPU', 'db', 'shop']],
-  ['requests-limits', 5, ['small', '0.1 CPU', 'limit: 8 CPU', 'Node: 4 CPU', 'Limits: 8 CPU']],
+  ['requests-limits', 4, ['0.67 used, 3.88 requested of 4 CPU', 'limit: 8 CPU', 'db', 'shop']],
+  ['requests-limits', 5, ['small: 0.1 CPU, limit: 8 CPU', 'Limits: 8 CPU, on a node with 4 CPU']],
   ['near-data', 2, ['4\u00a0ms', 'web', 'cache']],
   ['near-data', 4, ['4\u00a0ms', '1\u00a0ms', 'web-2', 'cache']],
   ['near-data', 5, ['power off', 'No response']],
@@ -179,8 +179,8 @@ test('usage has the scale of the requests, which stay hidden until the guess', (
   const words = createStepLayout('requests-limits', 1)().flatMap(({ texts = [] }) =>
     texts.map(({ text }) => text),
   );
-  expect(words).toContain('Used: 16%');
-  expect(words.join()).not.toMatch(/free|Requested/);
+  expect(words).toContain('16 % busy');
+  expect(words.join()).not.toMatch(/free|requested/);
   const marks = createStepLayout('requests-limits', 2)();
   const [pod, seat, used] = ['pod/default/mail', 'seat-mail', 'use-mail'].map((id) =>
     marks.find(({ target }) => target?.entity === id),

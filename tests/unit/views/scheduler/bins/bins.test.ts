@@ -328,7 +328,7 @@ test.each([
     if (score === null) return [];
     const lines = marks.filter(({ key }) => key.startsWith(`points/${node}/`));
     const points = lines.slice(0, -1).map(({ texts }) => Number(texts.at(-1).text));
-    const [own, shared] = lines.at(-1).texts[0].text.match(/\d+/g).map(Number);
+    const [own, shared] = lines.at(-1).texts.at(-1).text.match(/\d+/g).map(Number);
     expect(points.reduce((sum, value) => sum + value)).toBe(own);
     return own + shared;
   });
@@ -344,7 +344,7 @@ test.each([730, 362])(
       const [draft, button] = [findMark(input, 'draft'), findMark(input, 'add-pod')];
       return [draft.texts[0].text, draft.body.fill, button.body.fill, button.handle.action];
     };
-    expect(describeControls(false)).toEqual(['shop', 'tint', 'tone', add(9, 2)]);
+    expect(describeControls(false)).toEqual(['shop', 'card', 'tone', add(9, 2)]);
     expect(describeControls(true)).toEqual(['Draft', 'card', 'card', add(9, 2)]);
   },
 );

@@ -2,6 +2,10 @@
 
 import { range } from 'd3-array';
 import { expect, test } from 'vitest';
+import {
+  interpolateInTwoParts,
+  isBindingScoredPod,
+} from '../../../../../src/views/scheduler/lesson-placement/bindingMotion';
 import { layoutPlacement } from '../../../../../src/views/scheduler/lesson-placement/placementLayout';
 import { area, containsArea, getCenter } from '../../../../../src/viz/geometry';
 import { interpolateMarks } from '../../../../../src/viz/interpolateMarks';
@@ -19,10 +23,13 @@ async function drawFrames(id: string, setting: readonly number[]): Promise<Mark[
   const input = { bounds: area(0, 0, 358, 280), show, allLayers: show, selection: null };
   return range(0, playback.timing.totalMillis, 100).map((millis) => {
     const frame = playback.getFrame(millis);
-    const [from, to] = [frame, frame.transition ?? frame].map(({ objects }) =>
-      layoutPlacement({ ...input, lang: 'en', instant: { ...frame, objects } }),
-    );
-    return interpolateMarks(from, to, frame.transition?.share ?? 0);
+    const now = { ...input, lang: 'en', instant: frame } as const;
+    const { objects, share = 0 } = frame.transition ?? { objects: frame.objects };
+    const from = layoutPlacement(now);
+    const to = layoutPlacement({ ...now, instant: { ...frame, objects } });
+    if (!isBindingScoredPod(now, objects)) return interpolateMarks(from, to, share);
+    const decided = layoutPlacement({ ...now, show: new Set([...show, 'sums']) });
+    return interpolateInTwoParts(from, decided, to, share);
   });
 }
 
@@ -48,6 +55,17 @@ test('every frame of a rolling update agrees with the pods that it shows', async
   }
   const opened = frames.flat().filter(({ key }) => key.startsWith('open-'));
   expect(new Set(opened.map(({ key }) => key)).size).toBe(3);
+});
+
+test('a scored pod leaves the queue only once every node shows its total', async () => {
+  const frames = await drawFrames('score', [1, 0]);
+  const findPod = (marks: readonly Mark[]) =>
+    listPods(marks).find(({ target }) => target?.entity === 'pod/default/model');
+  const departure = frames.find((marks) => findPod(marks).y > findPod(frames[0]).y);
+  const totals = departure.filter(
+    ({ key, opacity = 1 }) => /score \d+$/.test(key) && opacity === 1,
+  );
+  expect(totals).toHaveLength(2);
 });
 
 test('a stuck update says why the old pods stay', async () => {

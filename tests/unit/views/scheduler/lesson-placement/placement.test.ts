@@ -333,8 +333,8 @@ test('a pod is animated on its way to its node', () => {
 test("the score sums differ by as much as the scheduler's totals", () => {
   const input = getTripledScore();
   const getSum = (node: string) =>
-    findMark(layoutPlacement(input), `points/${node}/sum`).texts?.[0]?.text;
-  expect(['node-1', 'node-2'].map(getSum)).toEqual(['186 + 400 for all', '136 + 400 for all']);
+    findMark(layoutPlacement(input), `points/${node}/sum`).texts?.at(-1)?.text;
+  expect(['node-1', 'node-2'].map(getSum)).toEqual(['186 + 400', '136 + 400']);
   const [, one, two] = buildPlacementTable(input).rows.at(-1) ?? [];
   expect(Number(one) - Number(two)).toBe(50);
 });
@@ -344,7 +344,7 @@ test.each([
   ['node-selector', 0, 'pods.nodes.node-3.ready', 2, /^(?!.*disk: ssd).*\|db\b/],
   ['taints', 0, 'objects.pods.default/b.status.phase', 'Running', /\|b 1 CPU\|\|c 1 CPU\|/],
   ['anti-affinity', 0, 'pods.images.nginx:1.28.scheduled', 0, /(\|anti-affinity.*){3}Pending/],
-  ['score', 0, 'objects.pods.default/model.spec.nodeName', 'node-2', /\|62 \+ 400.*\|112 \+ 400/],
+  ['score', 0, 'objects.pods.default/model.spec.nodeName', 'node-2', / 62 \+ 400.* 112 \+ 400/],
   ['affinity', 0, 'pods.labels.app=search.scheduled', 0, /(lacks disk: ssd.*){2}Pending/],
   ['preemption', 0, 'events.reasons.Preempted.count', 1, /Event of pay-never/],
 ])(

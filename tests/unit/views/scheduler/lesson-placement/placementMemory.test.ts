@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { PlacementContext } from '../../../../../src/views/scheduler/lesson-placement/placementContext';
 import { layoutMemory } from '../../../../../src/views/scheduler/lesson-placement/placementMemory';
 import { texts } from '../../../../../src/views/scheduler/lesson-placement/placementTexts';
-import { area } from '../../../../../src/viz/geometry';
+import { area, containsArea } from '../../../../../src/viz/geometry';
 import { getMark, readStyles, readText } from '../../../../support/drawnMarks';
 
 const MIB = 2 ** 20;
@@ -13,6 +13,7 @@ function createPod(name: string, requestedMib: number, status: object = { phase:
   return {
     id: name,
     createdAt: 0,
+    countdown: null,
     requests: { memory: requestedMib * MIB },
     pod: { metadata: { name, uid: name }, spec: { nodeName: 'n1' }, status },
   };
@@ -36,7 +37,12 @@ function draw(
     pods,
     kubelets: [],
     labels: texts.en,
-    show: new Set(),
+    show: new Set(['memory']),
+    allLayers: new Set(['memory']),
+    lang: 'en',
+    isNarrow: false,
+    subject: null,
+    podGroups: [],
     podNames: new Map(),
     instant: { objects: new Map() },
   } as unknown as PlacementContext;
@@ -94,12 +100,13 @@ test('an ended pod gives up its row only if there are more than four pods', () =
   expect(rows).toEqual(['amounts-a', 'amounts-c', 'amounts-d', 'amounts-e']);
 });
 
-test('a pod that waits has its row above the node, and counts for neither total', () => {
+test('a pod that waits is in the queue with its request, and counts for neither total', () => {
   const pending = createPod('b', 200, { phase: 'Pending' });
   const waiting = { ...pending, pod: { ...pending.pod, spec: { nodeName: '' } } };
   const marks = draw([createPod('a', 100), waiting]);
   expect(readText(marks, 'sum-requested')).toBe('Scheduler: 100Mi requested');
-  expect(getMark(marks, 'amounts-b').y).toBeLessThan(getMark(marks, 'sum-used').y);
+  expect(containsArea(getMark(marks, 'queue'), getMark(marks, 'b'))).toBe(true);
+  expect(readText(marks, 'b')).toBe('b 200Mi Priority 0');
   expect(getMark(marks, 'amounts-a').y).toBeGreaterThan(getMark(marks, 'all-requested').y);
 });
 

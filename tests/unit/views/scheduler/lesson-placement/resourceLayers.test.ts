@@ -61,18 +61,18 @@ describe('limits', () => {
     expect(readText(marks, 'uses-memory')).toBe('uses 500Mi');
     expect(findHatch(marks, 'memory')).toBeUndefined();
     expect(readText(marks, 'users')).toBe('too slow');
-    expect(containsArea(getMark(marks, 'node/node-1'), getMark(marks, 'submitted-shop'))).toBe(
+    expect(containsArea(getMark(marks, 'node/node-1'), getMark(marks, 'pod/default/shop'))).toBe(
       true,
     );
   });
 
-  test('a pod borrows unreserved CPU first, and then its neighbor’s idle CPU', async () => {
-    const { marks } = await play('500m', '2000m', '768Mi');
-    const cpuHeight = getMark(marks, 'used-by-mysql').height / 0.4;
-    for (const key of ['borrowed', 'lent-by-mysql'])
-      expect(getMark(marks, key).height / cpuHeight).toBeCloseTo(0.5);
-    expect(readText(marks, 'lent to shop')).toBe('lent to shop');
-    expect(hasMark(marks, 'lent-by-mail')).toBe(false);
+  test('a pod that borrows CPU uses more of the node than its block takes', async () => {
+    const { marks } = await play('1000m', '2000m', '768Mi');
+    const cpuHeight = getMark(marks, 'all-use').height / 4;
+    expect(getMark(marks, 'use-shop').height / cpuHeight).toBeCloseTo(1.5);
+    expect(getMark(marks, 'use-mysql').height / cpuHeight).toBeCloseTo(0.4);
+    expect(getMark(marks, 'pod/default/shop').height).toBeLessThan(cpuHeight);
+    expect(readText(marks, 'uses-cpu')).toBe('uses 1.5');
   });
 
   test('a killed pod shows the memory that it needed, and its restarts', async () => {
@@ -82,14 +82,10 @@ describe('limits', () => {
     expect(readText(marks, 'enlarged')).toBe('shop 1 restart');
   });
 
-  test('a request that does not fit sticks out by what is lacking', async () => {
+  test('a request that does not fit stays in the queue, and is told what is free', async () => {
     const { marks } = await play('1500m', '2000m', '768Mi');
-    const request = getMark(marks, 'overflow');
-    expect((getMark(marks, 'node/node-1').y - request.y) / request.height).toBeCloseTo(
-      0.5 / 1.5,
-      1,
-    );
-    expect(readText(marks, 'verdict-node-1')).toBe('Insufficient cpu');
+    expect(containsArea(getMark(marks, 'queue'), getMark(marks, 'pod/default/shop'))).toBe(true);
+    expect(readVerdict(marks, 'node-1')).toBe('only 1 CPU free (fail)');
   });
 
   test('a request above its limit is red, beside the real rejection', async () => {
@@ -156,6 +152,16 @@ describe('capacity', () => {
   });
 });
 
+test('a doubled disk has a bar twice as long', async () => {
+  const play = createPlayer('feasible');
+  const measureBar = async (resource: string) => {
+    const { setup } = await play(resource, 'new-node');
+    const [bar] = getMark(setup, 'ephemeral-storage/new-node').parts;
+    return Math.max(...bar.path.match(/[\d.]+/g).map(Number));
+  };
+  expect((await measureBar('disk')) / (await measureBar('none'))).toBeCloseTo(2, 1);
+});
+
 test('a soft taint makes the pod that stayed red, and not the pod that got in', async () => {
   const { setup, marks } = await createPlayer('taints')('PreferNoSchedule', 'none', 'gpu');
   const listRed = (drawn: readonly Mark[]) =>
@@ -193,22 +199,23 @@ describe('scores', () => {
       .join('|');
 
   test.each([
-    ['least', 'Resources 66 × 5 = 330|Image locality 100|430 + 400 for all', 1],
-    ['most', 'Resources 33 × 5 = 165|Image locality 100|265 + 400 for all', 0],
+    ['least', 'Resources 66 × 5 = 330|Image locality 100|Sum + others 430 + 400', 1],
+    ['most', 'Resources 33 × 5 = 165|Image locality 100|Sum + others 265 + 400', 0],
   ])('with %s allocated, resources count only in the run', async (strategy, points, outlined) => {
     // This edition's experiment sets the strategy and its weight.
     const { setup, marks } = await createPlayer('score', readButtonLesson('score'))('5', strategy);
-    expect(readPoints(setup, 'node-2')).not.toMatch(/Resources \d|for all/);
+    expect(readPoints(setup, 'node-2')).not.toMatch(/Resources \d|Sum/);
     expect(readPoints(marks, 'node-2')).toBe(points);
+    expect(readText(marks, 'queue')).toMatch(new RegExp(`${strategy}Allocated × 5$`, 'i'));
     expect([listOutlined(setup).length, listOutlined(marks).length]).toEqual([0, outlined]);
   });
 
   const players = { affinity: createPlayer('affinity'), zones: createPlayer('zone-spread') };
   test.each([
-    ['affinity', 'none and', 'node-3', /^Resources 37\|Node affinity 0\|37 \+/, 1],
-    ['affinity', 'or none', 'node-3', /^Resources 37\|37 \+/, 1],
+    ['affinity', 'none and', 'node-3', /^Resources 37\|Node affinity 0\|(Sum.*)?37 \+/, 1],
+    ['affinity', 'or none', 'node-3', /^Resources 37\|(Sum.*)?37 \+/, 1],
     ['affinity', 'and none', 'node-3', /^$/, 0],
-    ['affinity', 'or and', 'node-1', /^Resources 0\|.*ffinity .*200\|200 \+/, 0],
+    ['affinity', 'or and', 'node-1', /^Resources 0\|.*ffinity .*200\|(Sum.*)?200 \+/, 0],
     ['zones', '1 ScheduleAnyway', 'c-small', /^Resources 25\|Spread 200$/, 1],
     ['zones', '2 DoNotSchedule', 'c-small', /^$/, 0],
   ])('of %s with %s are those of the deciding pod', async (id, choices, node, points, outlined) => {
