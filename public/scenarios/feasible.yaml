@@ -134,9 +134,18 @@ lesson:
           if: &runs { path: objects.pods.default/train.status.phase, equals: Running }
       controls:
         - name: resource
-          label: { en: Double the, ko: 2배로 늘릴 리소스 }
+          label: { en: Double, ko: 2배로 늘릴 리소스 }
           on: node/new-node
           values:
+            - name: none
+              label: { en: nothing, ko: 없음 }
+              value:
+                new-cpu: 8
+                new-memory: 8Gi
+                new-disk: 25Gi
+                old-cpu: 4
+                old-memory: 12Gi
+                old-disk: 50Gi
             - name: cpu
               label: CPU
               value:
@@ -164,7 +173,7 @@ lesson:
                 old-cpu: 4
                 old-memory: 12Gi
                 old-disk: 100Gi
-          start: cpu
+          start: none
         - name: node
           label: { en: of the node, ko: 노드 }
           on: node/new-node
@@ -269,6 +278,18 @@ lesson:
           guess: { en: node-c1, ko: node-c1 }
         - if:
             all:
+              - { path: objects.nodes.new-node.status.allocatable.cpu, equals: "8" }
+              - { path: objects.nodes.new-node.status.allocatable.memory, equals: 8Gi }
+              - { path: objects.nodes.node-c1.status.allocatable.cpu, equals: "4" }
+              - { path: objects.nodes.node-c1.status.allocatable.memory, equals: 12Gi }
+              - { path: objects.nodes.node-c1.status.allocatable.ephemeral-storage, equals: 50Gi }
+              - { path: objects.pods.default/train.status.phase, equals: Pending }
+          text:
+            en: "Nothing has grown, so each node still lacks something that `train` requests."
+            ko: "아무것도 늘리지 않아서 두 노드 모두 `train` 파드가 요청한 리소스가 여전히 모자라요."
+          short: { en: both short, ko: 둘 다 부족 }
+        - if:
+            all:
               - {
                   path: &event events.reasons.FailedScheduling.message,
                   contains: Insufficient memory,
@@ -321,7 +342,7 @@ lesson:
     gesture:
       do: taint
       things: [node/new-node]
-      say: { en: "Reserve new-node.", ko: "new-node를 맡아 두세요." }
+      say: { en: "Press + to reserve new-node.", ko: "+를 눌러 new-node를 맡아 두세요." }
     from: { moment: taint }
     through: [{ moment: next }]
     stop: { moment: diverted }

@@ -16,7 +16,8 @@ until: 30s
 panels: [scheduler]
 cluster:
   etcd: { members: 1 }
-  # Everything has 2Gi for each CPU, so the share of CPU alone gives the score.
+  # The nodes and the scored pods have 2Gi for each CPU,
+  # so the share of CPU alone gives the score.
   nodes:
     - { name: node-1, cpu: 8, memory: 16Gi, images: ["nginx:1.27"] }
     - name: node-2
@@ -75,7 +76,7 @@ timeline:
         metadata: { name: report }
         spec:
           containers:
-            - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 3, memory: 6Gi } } }
+            - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 3, memory: 2Gi } } }
 moments:
   created: { when: { path: objects.pods.default/model.kind, equals: Pod } }
   scored: { when: { event: { type: scheduled }, after: first } }
