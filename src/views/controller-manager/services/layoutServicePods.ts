@@ -6,26 +6,34 @@ import { getCenter, insetArea } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createArrowMark } from '../../../viz/kit/link';
-import { createPodMark, measurePod, type PodItem } from '../../../viz/kit/pod';
+import type { PodItem } from '../../../viz/kit/pod';
 import type { Mark } from '../../../viz/marks';
 import { findPodTones, listWorkloads } from '../../map/clusterPods';
+import {
+  FULL_NAME_STYLES,
+  layoutPodRow,
+  measurePodRow,
+  SHORT_NAME_STYLES,
+} from '../objects/layoutOwnedPods';
 import { listUserPods } from '../objects/objectRows';
 import { describePodSummaries } from '../workloadViews';
 import { GAP, ROW_GAP, type ServiceContext } from './arrangeService';
 
-/** A pod in its version's color, under the first of `notes` that fits. */
+/** A pod as the opened manager draws it, under the first of `notes` that fits. */
 function layoutPod(
-  { objects, labels, rows, getCell }: ServiceContext,
+  { objects, lang, labels, rows, getCell }: ServiceContext,
   pod: PodItem,
   index: number,
   notes: readonly string[],
-): [pod: Mark, note: Mark] {
+): Mark[] {
   const tone = findPodTones(listUserPods(objects), listWorkloads(objects)).get(
     pod.entity ?? pod.id,
   );
   const cell = insetArea(getCell(rows.pods, index), GAP / 2, 0);
-  const width = Math.min(cell.width, measurePod(pod).width);
-  const at = { x: getCenter(cell).x - width / 2, y: cell.y };
+  const group = { id: pod.id, pods: [{ ...pod, tone: tone ?? pod.tone }], lacksPods: false };
+  const style = [...FULL_NAME_STYLES, ...SHORT_NAME_STYLES].find(
+    (it) => measurePodRow(group, it, lang) <= cell.width,
+  );
   const note = {
     id: `${pod.id} note`,
     label: labels.selectorHint,
@@ -33,7 +41,7 @@ function layoutPod(
     style: 'middle quiet',
   };
   return [
-    createPodMark({ ...pod, tone: tone ?? pod.tone }, at, { width }),
+    ...(style ? layoutPodRow(group, style, cell, lang).marks : []),
     createLabelMark(note, getCenter(getCell(rows.labels, index)), 12, cell.width),
   ];
 }
@@ -95,7 +103,9 @@ export function layoutNearMisses(ctx: ServiceContext, count: number, first: numb
     const style = view.total === 0 ? 'middle no' : 'middle quiet';
     const { x } = getCenter(getCell(rows.pods, first + i));
     return [
-      ...layoutPod(ctx, { ...item, ...own }, first + i, [has || labels.missingLabel(wanted)]),
+      ...layoutPod(ctx, { ...item, ...own }, first + i, [
+        has || labels.missingLabel(wanted),
+      ]).filter(({ handle }) => !handle),
       createLabelMark(
         { ...own, id: `${own.id} why`, text: labels.notSelected, style },
         { x, y: rows.pods.y + rows.pods.height + 10 },
