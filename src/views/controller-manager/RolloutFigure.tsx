@@ -8,21 +8,24 @@ import type { PodView } from '../../sim/cluster/inspection/apiserver/objectViews
 import { getRolloutLimits } from '../../sim/kube/api/fenceposts';
 import { toMilliValue } from '../../sim/kube/api/quantity';
 import { getColumn, getRow } from '../../viz/arrange';
+import { chooseFitting } from '../../viz/chooseFitting';
 import { EXPERIMENT_NARROW_HEIGHT, getFluidSize } from '../../viz/fluidCanvas';
 import { type Area, area, getCenter } from '../../viz/geometry';
 import { createBoxMark } from '../../viz/kit/box';
 import { describePods } from '../../viz/kit/describePods';
 import { createLabelMark } from '../../viz/kit/label';
-import { createArrowMark, createLinkMark } from '../../viz/kit/link';
+import { createLinkMark } from '../../viz/kit/link';
 import { createNodeMark } from '../../viz/kit/node';
 import { createNoteMark } from '../../viz/kit/note';
 import { createPodMark, measurePod } from '../../viz/kit/pod';
-import { createStoredObjectMark } from '../../viz/kit/storedObject';
+import { createSheetMark } from '../../viz/kit/storedObject';
 import { createTagMark } from '../../viz/kit/tag';
 import { assignLayer, type Mark, type Tone } from '../../viz/marks';
 import { SheetFigure, type SheetInput } from '../../viz/SheetFigure';
 import { getVersionTone } from '../map/versionTone';
 import { layoutRolloutChart, ROLLOUT_CHART_HEIGHT } from './layoutRolloutChart';
+import { CARD_HEIGHT } from './objects/managerColumn';
+import { objectsTexts } from './objects/objectsTexts';
 import { texts } from './workloadTexts';
 import { readWorkloadViews } from './workloadViews';
 
@@ -165,51 +168,54 @@ function layoutRollout(input: SheetInput): Mark[] {
 }
 
 /** The Deployment and its two newest ReplicaSets, the newer one first. */
-function layoutReplicaSets({ deployment, sets, side, labels, getVersion }: LayoutContext): Mark[] {
+function layoutReplicaSets(ctx: LayoutContext): Mark[] {
+  const { deployment, sets, pods, side, labels, lang, isNarrow, getVersion } = ctx;
   if (deployment === null) return [];
+  const { wish, counts } = objectsTexts[lang];
+  // On a phone, a ReplicaSet's version needs a line of its own.
+  const height = CARD_HEIGHT + (isNarrow ? 15 : 0);
   const getPlace = (i: number) => {
     const row = getRow(side, i, 3, 4);
     const indent = i === 0 ? 0 : 11;
-    return area(indent, getCenter(row).y - 33, row.width - indent, 66);
+    return area(indent, getCenter(row).y - height / 2, row.width - indent, height);
   };
-  const { id, name, wanted } = deployment;
-  const label = labels.deploymentHint(name, wanted);
+  const choose = (wordings: readonly string[], { width }: Area, style = '') =>
+    chooseFitting(wordings, width - 12, style);
+  const look = { tone: 'muted', isAligned: true } as const;
+  const { id, name, wanted, image } = deployment;
   const top = getPlace(0);
+  const lines = [
+    choose([`Deployment ${name}`, name], top, 'strong'),
+    choose(wish(wanted, image), top),
+  ];
   return assignLayer('sets', [
-    createStoredObjectMark(
-      {
-        id,
-        name: `${name} · ${deployment.image}`,
-        label,
-        kind: 'Deployment',
-        lines: [`replicas: ${wanted}`],
-      },
-      top,
-    ),
+    createSheetMark({ ...look, id, label: labels.deploymentHint(name, wanted), lines }, top),
     ...sets
       .slice(-2)
       .toReversed()
       .flatMap((set, i) => {
         const place = getPlace(i + 1);
         const { y } = getCenter(place);
-        const age = set.image === deployment.image ? labels.newSet : labels.oldSet;
+        const version = getVersion(set.image);
+        const age = set.image === image ? labels.newSet : labels.oldSet;
+        const has = pods.filter(({ owner, isEnding }) => owner === set.id && !isEnding).length;
+        const sheet = {
+          id: set.id,
+          label: `${set.name}, ${age}, ${labels.podCount(set.wanted)}`,
+          lines: [
+            ...(isNarrow ? ['ReplicaSet', version.name] : [`ReplicaSet ${version.name}`]),
+            choose(counts(set.wanted, has), place),
+          ],
+          podTone: version.tone,
+        };
         const route = [
           { x: 4, y: top.y + top.height },
           { x: 4, y },
           { x: place.x, y },
         ];
         return [
-          createArrowMark({ id: `owns ${i}`, route }),
-          createStoredObjectMark(
-            {
-              ...getVersion(set.image),
-              id: set.id,
-              kind: 'ReplicaSet',
-              lines: [`replicas: ${set.wanted}`],
-              label: `${set.name}, ${age}, ${labels.podCount(set.wanted)}`,
-            },
-            place,
-          ),
+          createLinkMark({ id: `owns ${i}`, route }),
+          createSheetMark({ ...look, ...sheet }, place),
         ];
       }),
   ]);

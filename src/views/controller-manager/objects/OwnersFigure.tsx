@@ -11,9 +11,13 @@ import type { SheetItem } from '../../../viz/kit/storedObject';
 import type { Mark } from '../../../viz/marks';
 import type { Omissions } from '../../../viz/omissions';
 import { SheetFigure, type SheetInput, SheetPanel, type SheetSpec } from '../../../viz/SheetFigure';
+import { findPodTones, listWorkloads } from '../../map/clusterPods';
+import { getReplicaSetTone } from '../../map/versionTone';
 import { describePodSummaries } from '../workloadViews';
 import type { Chain, ChainLevel } from './chain';
 import { layoutChain } from './layoutChain';
+import { listUserPods } from './objectRows';
+import { objectsTexts } from './objectsTexts';
 import { ownersTexts } from './ownersTexts';
 
 export const sheets: SheetSpec = {
@@ -112,7 +116,10 @@ function toSheet(context: Context, owner: OwnerView, depth: number): SheetItem {
   ];
   const isFailing = show.has('warning') && owner.latestEvent?.type === 'Warning';
   const label = isKnown ? texts.owner(name, ready, wanted) : `${type} ${name}`;
-  return { id, label, lines, tone: isFailing ? 'fail' : 'muted', isAligned: true };
+  const versions = listWorkloads(instant.objects).filter((it) => it.type === 'ReplicaSet');
+  const version = versions.find((it) => it.id === id && it.owner !== '');
+  const podTone = version && getReplicaSetTone(version, versions);
+  return { id, label, lines, podTone, tone: isFailing ? 'fail' : 'muted', isAligned: true };
 }
 
 function describeEvent(
@@ -139,17 +146,22 @@ function describeEvent(
 
 type Pods = Pick<Chain, 'pods' | 'gaps' | 'nodes' | 'unknownNodes'>;
 
-function describeOwnedPods({ view, show, lang }: Context): Pods {
-  const texts = ownersTexts[lang];
+function describeOwnedPods({ view, show, lang, instant: { objects } }: Context): Pods {
+  const tones = findPodTones(listUserPods(objects), listWorkloads(objects));
   const pods = describePodSummaries(view.pods).map((item, i) => {
     const { node = '', image = '' } = view.pods[i] ?? {};
-    return { ...item, node, status: show.has('images') ? image : '' };
+    return {
+      ...item,
+      node,
+      tone: tones.get(item.id) ?? item.tone,
+      status: show.has('images') ? image : '',
+    };
   });
   const missing = Math.min(MAX_GAPS, (view.owners[0]?.wanted ?? 0) - pods.length);
   const gaps = Array.from({ length: Math.max(0, missing) }, (_, i) => ({
     ...({ id: `gap-${i}`, variant: 'empty', isRound: true } as const),
-    text: texts.noPod,
-    label: texts.neverStored,
+    text: objectsTexts[lang].missing,
+    label: ownersTexts[lang].neverStored,
   }));
   const names = [...new Set(pods.map(({ node }) => node))].filter((name) => name !== '');
   const nodes = names.map((name) => ({ id: `node/${name}`, name, label: name }));

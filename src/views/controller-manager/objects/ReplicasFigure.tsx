@@ -3,10 +3,11 @@
 import type { ReactElement } from 'react';
 import type { FigureProps } from '../../../hooks/viewProps';
 import type { PodView } from '../../../sim/cluster/inspection/apiserver/objectViews';
-import { describePods } from '../../../viz/kit/describePods';
 import type { PodItem } from '../../../viz/kit/pod';
 import type { Mark } from '../../../viz/marks';
 import { SheetFigure, type SheetInput } from '../../../viz/SheetFigure';
+import { describeClusterPods, listWorkloads } from '../../map/clusterPods';
+import { getReplicaSetTone } from '../../map/versionTone';
 import { texts } from '../workloadTexts';
 import { readWorkloadViews } from '../workloadViews';
 import type { Chain } from './chain';
@@ -56,8 +57,9 @@ function layoutReplicas(input: SheetInput): Mark[] {
     tone:
       has < wants || (has > wants && show.has('surplus')) ? ('fail' as const) : ('muted' as const),
     isAligned: true,
+    podTone: set.owner === '' ? undefined : getReplicaSetTone(set, sets),
   };
-  const items = describePods(pods);
+  const items = describeClusterPods(pods, listWorkloads(input.instant.objects));
   const shownPods = show.has('pods') ? pods : [];
   const gapCount = show.has('pods') ? Math.min(MAX_GAPS, wants - has) : 0;
   const gap = { entity: 'gap', variant: 'empty', isRound: true, label: labels.missing } as const;

@@ -4,9 +4,7 @@
  */
 
 const en = {
-  desired: (count: number) => `replicas: ${count}`,
   setWhy: 'The desired number of pods, and the labels by which they are found.',
-  controller: 'Its controller',
   controllerWhy: 'The controller compares only the number of matching pods with replicas.',
   equal: (count: number) => `${count} = ${count}: nothing to do`,
   question: 'What will it do?',
@@ -34,9 +32,7 @@ const en = {
 export type CountTexts = typeof en;
 
 const ko: CountTexts = {
-  desired: en.desired,
   setWhy: '의도한 파드 수와, 파드를 찾을 때 쓰는 레이블이 적혀 있어요.',
-  controller: '컨트롤러',
   controllerWhy: '컨트롤러는 레이블이 맞는 파드의 개수만 replicas와 비교해요.',
   equal: (count) => `${count} = ${count}: 할 일 없음`,
   question: '어떻게 할까요?',

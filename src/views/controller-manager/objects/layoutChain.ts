@@ -3,11 +3,11 @@
  * pods, each owner beside its controller. A lesson adds fields, Events, nodes and a quota.
  */
 
-import { getColumn, routeBetween } from '../../../viz/arrange';
+import { getColumn } from '../../../viz/arrange';
 import { getFluidSize } from '../../../viz/fluidCanvas';
-import { type Area, area, getCenter } from '../../../viz/geometry';
+import { type Area, area, getCenter, getLowestEdge } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';
-import { createLinkMark } from '../../../viz/kit/link';
+import { createLinkMark, createTreeMark } from '../../../viz/kit/link';
 import { createNodeMark } from '../../../viz/kit/node';
 import { createNoteMark } from '../../../viz/kit/note';
 import { createPodMark, measurePod, type PodItem } from '../../../viz/kit/pod';
@@ -18,12 +18,7 @@ import { nameLayers, type SheetInput } from '../../../viz/SheetFigure';
 import type { Chain, ChainLevel } from './chain';
 import { createControllerArrow, isControllerLeftOut, layoutController } from './layoutController';
 import { addSizeToKey } from './layoutOwners';
-import {
-  layoutNumberedPods,
-  layoutPodGrid,
-  layoutPodsInNodes,
-  measureNodeWidth,
-} from './layoutPodGrid';
+import { layoutLoosePods, layoutPodsInNodes, measureNodeWidth } from './layoutPodGrid';
 import {
   CARD_HEIGHT,
   createManagerFrame,
@@ -58,7 +53,7 @@ export function layoutChain(unsorted: Chain, input: SheetInput): Mark[] {
   const chain = sortChain(unsorted);
   const layout = ({ height }: Area): PartialLayout => {
     const marks = layoutWithRow(chain, input, height) ?? layoutWithGrid(chain, input, height);
-    const offset = Math.max(0, Math.min(20, (height - getBottom(marks)) / 2));
+    const offset = Math.max(0, Math.min(20, (height - getLowestEdge(marks)) / 2));
     return {
       marks: marks.map((mark) => ({ ...mark, y: mark.y + offset })),
       omissions: findOmissions(chain, marks),
@@ -66,10 +61,6 @@ export function layoutChain(unsorted: Chain, input: SheetInput): Mark[] {
   };
   const marks = layoutWithOmissions(layout, { x: 0, y: 0, ...getFluidSize(input) }, input.lang);
   return nameLayers(marks, LAYERS, input.show);
-}
-
-function getBottom(marks: readonly Mark[]): number {
-  return Math.max(0, ...marks.map((mark) => mark.y + mark.height));
 }
 
 /** Whether the pods have ordinals, as a StatefulSet's do. A generated suffix has five characters. */
@@ -118,15 +109,14 @@ function layoutWithRow(chain: Chain, input: SheetInput, height: number): Mark[] 
     );
     if (row === undefined) return null;
     const all = [...marks, ...layoutPodRow(chain, row, port, gap)];
-    if (getBottom(all) <= height) return all;
+    if (getLowestEdge(all) <= height) return all;
   }
   return null;
 }
 
 function layoutWithGrid(chain: Chain, input: SheetInput, height: number): Mark[] {
   const { marks, port, underAll } = layoutOwners(chain, input, GRID_GAP);
-  const layoutWithNodes = isNumbered(chain) ? layoutNumberedPods : layoutPodsInNodes;
-  const layout = chain.nodes.length > 0 ? layoutWithNodes : layoutPodGrid;
+  const layout = chain.nodes.length > 0 && !isNumbered(chain) ? layoutPodsInNodes : layoutLoosePods;
   const grid = layout(chain, { ...underAll, height: height - underAll.y }, input.lang);
   return [...marks, ...(port && grid.length > 0 ? [createBracket(port, grid)] : []), ...grid];
 }
@@ -151,9 +141,9 @@ function layoutOwners(chain: Chain, input: SheetInput, gap: number): Owners {
     const { sheets, note } = layoutLevel(level, area(left, y, room, height), isNarrow);
     const main = sheets.at(-1);
     if (main === undefined) continue;
-    for (const sheet of sheets)
-      if (owner)
-        lines.push(createOwnerLine(sheet.key, getPort(owner, isNarrow), getPort(sheet, isNarrow)));
+    const ports = sheets.map((sheet) => getPort(sheet, isNarrow));
+    const id = `owns ${sheets.map(({ key }) => key).join()}`;
+    if (owner) lines.push(createTreeMark({ id }, getPort(owner, isNarrow), ports));
     if (level.controller !== null) {
       const card = getCardBox(column, y);
       things.push(...layoutController(level.controller, { objects, lang, isActive: false }, card));
@@ -175,17 +165,13 @@ function layoutOwners(chain: Chain, input: SheetInput, gap: number): Owners {
     ? [createManagerFrame(getManagerId(objects), lang, area(0, 0, column.width, frameBottom))]
     : [];
   const marks = [...frame, ...lines, ...things, ...(quota ? [quota] : [])];
-  const underAll = area(0, Math.max(y, getBottom(marks) + 2 * GAP), width, 0);
+  const underAll = area(0, Math.max(y, getLowestEdge(marks) + 2 * GAP), width, 0);
   return { marks, port: owner && getPort(owner, isNarrow), underOwner, underAll };
 }
 
 /** On a phone an owner's line runs down its left edge, past its note. */
 function getPort(sheet: Area, isNarrow: boolean): Area {
   return isNarrow ? { ...sheet, width: 12 } : sheet;
-}
-
-function createOwnerLine(id: string, owner: Area, owned: Area): Mark {
-  return createLinkMark({ id: `owns ${id}`, route: routeBetween(owner, owned) });
 }
 
 function createQuota(quota: SheetItem, box: Area): Mark {
@@ -219,16 +205,16 @@ function layoutPodRow(chain: Chain, row: Area, owner: Area | null, gap: number):
     ...gaps.map((item, i) => createBoxMark(item, places[pods.length + i] ?? row)),
   ];
   const [first] = marks;
-  const links = owner && first ? [createBranches('owns pods', owner, marks)] : [];
+  const links = owner && first ? [createTreeMark({ id: 'owns pods' }, owner, marks)] : [];
   const podsWidth = Math.max(...marks.map((mark) => mark.x + mark.width)) - row.x;
   const nodePitch = Math.max(80, measureNodeWidth(nodes) + GAP);
   const nodesWidth = Math.min(row.width, Math.max(podsWidth, nodes.length * nodePitch));
-  const nodesRow = area(row.x, first ? getBottom(marks) + gap : row.y, nodesWidth, NODE_HEIGHT);
+  const nodesRow = area(row.x, first ? getLowestEdge(marks) + gap : row.y, nodesWidth, NODE_HEIGHT);
   if (unknownNodes && first) {
     const box = { ...nodesRow, width: first.width };
     return [
       ...links,
-      createOwnerLine('nodes', first, box),
+      createTreeMark({ id: 'owns nodes' }, first, [box]),
       ...marks,
       createBoxMark(unknownNodes, box),
     ];
@@ -288,14 +274,5 @@ function createBracket(owner: Area, grid: readonly Area[]): Mark {
   const y = Math.min(...grid.map((mark) => mark.y)) - 2;
   const edges = grid.flatMap(({ x, width }) => [x, x + width]);
   const ends = [Math.min(...edges), Math.max(...edges)].map((x) => area(x, y, 0, 0));
-  return createBranches('owns grid', owner, ends, 5);
-}
-
-/** One line leaves the owner, and branches to each of its pods. */
-function createBranches(id: string, owner: Area, pods: readonly Area[], length = 8): Mark {
-  const start = { x: getCenter(owner).x, y: owner.y + owner.height };
-  const top = pods[0]?.y ?? start.y;
-  const y = top - Math.min(length, (top - start.y) / 2);
-  const teeth = pods.map(getCenter).flatMap(({ x }) => [y, top, y].map((it) => ({ x, y: it })));
-  return createLinkMark({ id, route: [start, { ...start, y }, ...teeth] });
+  return createTreeMark({ id: 'owns grid' }, owner, ends);
 }

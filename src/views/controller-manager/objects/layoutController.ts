@@ -109,9 +109,7 @@ function layoutCard(controller: ControllerId, content: CardContent, box: Area): 
   const name = nameController(controller)[lang];
   const isRoomy = box.width >= MIN_ROOMY_WIDTH;
   const hasJob = job !== undefined && isRoomy && box.height >= MIN_HEIGHT_FOR_JOB;
-  const capitalize = (text: string) =>
-    text.replace(/^the /, '').replace(/^./, (first) => first.toUpperCase());
-  const titles = [name, CONTROLLERS[controller].title[lang]].map(capitalize);
+  const titles = listControllerTitles(controller, lang);
   const card = { ...content, titles, job: hasJob ? job : undefined, isOut, hasButton: true };
   const item = {
     id: `leave/${controller}`,
@@ -126,6 +124,13 @@ function layoutCard(controller: ControllerId, content: CardContent, box: Area): 
     createControllerCard(controller, card, box),
     createRoundHandle(isOut ? 'switchOn' : 'switchOff', item, center, isRoomy ? 12 : 9),
   ];
+}
+
+/** From the longest wording to the shortest. */
+export function listControllerTitles(controller: ControllerId, lang: Lang): string[] {
+  return [nameController(controller)[lang], CONTROLLERS[controller].title[lang]].map((text) =>
+    text.replace(/^the /, '').replace(/^./, (first) => first.toUpperCase()),
+  );
 }
 
 interface ControllerCard {

@@ -3,6 +3,7 @@
  * selector matches, the other pods outside it, and the controller's decision above.
  */
 
+import type { Lang } from '../../../i18n/text';
 import type { PodView, WorkloadView } from '../../../sim/cluster/inspection/apiserver/objectViews';
 import type { CorrectionView } from '../../../sim/cluster/inspection/controller-manager/workViews';
 import { getColumn } from '../../../viz/arrange';
@@ -18,9 +19,15 @@ import { createSheetMark } from '../../../viz/kit/storedObject';
 import { createTagMark } from '../../../viz/kit/tag';
 import { type Mark, markText } from '../../../viz/marks';
 import type { SheetInput } from '../../../viz/SheetFigure';
-import { placeRow, splitStack } from '../../../viz/stack';
+import { placeRow, splitRow, splitStack } from '../../../viz/stack';
 import { readWorkloadViews } from '../workloadViews';
 import { type CountTexts, countTexts } from './countTexts';
+import {
+  createControllerArrow,
+  createControllerCard,
+  listControllerTitles,
+} from './layoutController';
+import { objectsTexts } from './objectsTexts';
 
 interface CountContext {
   readonly set: WorkloadView;
@@ -28,6 +35,7 @@ interface CountContext {
   readonly others: readonly PodView[];
   /** The controller's latest creation or deletion of this ReplicaSet's pods. */
   readonly correction: CorrectionView | undefined;
+  readonly lang: Lang;
   readonly texts: CountTexts;
   readonly isNarrow: boolean;
   readonly isAsking: boolean;
@@ -66,6 +74,7 @@ export function layoutCount(input: SheetInput, isAsking = false): Mark[] {
     counted: pods.filter(isCounted).sort((a, b) => Number(b.isReady) - Number(a.isReady)),
     others: pods.filter((pod) => !isCounted(pod)),
     correction: isForThisReplicaSet ? latest : undefined,
+    lang,
     texts: countTexts[lang],
     isNarrow,
     isAsking,
@@ -76,6 +85,7 @@ export function layoutCount(input: SheetInput, isAsking = false): Mark[] {
     [HEADER_HEIGHT, {}, measureControlRow(controls).height, NODE_HEIGHT],
     { gap: isNarrow ? GAP : GAP - 2 },
   );
+  const [card, sheet] = splitRow(header, [{ max: 200, grow: 1.3 }, { max: 250 }], { gap: 16 });
   const anchors = controls.map((_, i) =>
     getColumn(controlRow, MAX.pods - controls.length + i, MAX.pods, GAP),
   );
@@ -95,9 +105,9 @@ export function layoutCount(input: SheetInput, isAsking = false): Mark[] {
     return { ...mark, texts: [...(mark.texts ?? []), note] };
   });
   return [
-    ...layoutHeader(ctx, header),
+    ...layoutHeader(ctx, card, sheet),
     ...nodeMarks,
-    ...layoutPods(ctx, body, getColumn(header, 1, 2, GAP)),
+    ...layoutPods(ctx, body, card),
     ...layoutControlRow(controls, controlRow, anchors),
   ];
 }
@@ -120,27 +130,32 @@ function describeDecision({
   return has < wants ? texts.created(has, wants) : texts.deleted(has, wants);
 }
 
-function layoutHeader(ctx: CountContext, row: Area): Mark[] {
-  const { set: replicaSet, texts, correction, isNarrow } = ctx;
+/** The controller's card says what it has decided, instead of what is in its queue. */
+function layoutHeader(ctx: CountContext, card: Area, sheet: Area): Mark[] {
+  const { set: replicaSet, counted, texts, lang } = ctx;
   const lines = [
     `ReplicaSet ${replicaSet.name}`,
-    texts.desired(replicaSet.wanted),
+    objectsTexts[lang].counts(replicaSet.wanted, counted.length)[0] ?? '',
     `selector: ${formatSelector(replicaSet)}`,
   ];
-  const style = correction?.deleted.length ? 'strong no' : 'strong';
-  const controller = { id: 'controller', label: texts.controllerWhy };
+  const content = {
+    titles: listControllerTitles('replicaSet', lang),
+    states: [describeDecision(ctx)],
+    isActive: false,
+    isIdle: false,
+  };
+  const route = [card.x + card.width, sheet.x - 2].map((x) => ({ x, y: getCenter(card).y }));
   return [
+    createControllerArrow('replicaSet', route, false),
     createSheetMark(
       { id: replicaSet.id, label: texts.setWhy, lines, tone: 'muted', isAligned: true },
-      getColumn(row, 0, 2, GAP),
+      sheet,
     ),
-    createKitMark('component', controller, TONE, getColumn(row, 1, 2, GAP), {
-      body: { radius: 8, fill: 'card', stroke: 'tone', strokeWidth: 1.3 },
-      texts: [
-        markText(texts.controller, PADDING, 15, 12, 'strong tone'),
-        markText(describeDecision(ctx), PADDING, 35, isNarrow ? 12 : 16, style),
-      ],
-    }),
+    {
+      ...createControllerCard('replicaSet', content, card),
+      key: 'controller',
+      target: { entity: 'controller', label: texts.controllerWhy },
+    },
   ];
 }
 

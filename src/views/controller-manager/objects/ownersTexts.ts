@@ -13,7 +13,6 @@ const en = {
   podsHint: 'The last owner asks the API server to create the pods.',
   nodes: 'Nodes',
   nodesHint: 'A pod gets its node only after it is stored.',
-  noPod: 'no pod',
   neverStored: 'This pod was never stored, so there is nothing to describe and no log.',
   usage: (used: string, hard: string) => `${used} of ${hard}`,
   limits: (name: string) =>
@@ -33,7 +32,6 @@ const ko: typeof en = {
   podsHint: '마지막 소유자가 API 서버에 파드 생성을 요청해요.',
   nodes: '노드',
   nodesHint: '파드는 저장된 뒤에야 노드를 받아요.',
-  noPod: '파드 없음',
   neverStored: '이 파드는 저장된 적이 없어요. describe할 것도, 로그도 없어요.',
   usage: (used, hard) => `${used} / ${hard}`,
   limits: (name) =>

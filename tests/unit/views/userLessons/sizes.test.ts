@@ -137,6 +137,12 @@ test('many pods of a StatefulSet read in order, each with its node', async () =>
     expect(readPods(picture)).toEqual(expected);
 });
 
+test('a chain sums up the images of pods that are too small to show them', async () => {
+  const [stop] = playGrowth('owners', 3, [22]);
+  for (const { text } of await drawChecked(stop, ['owner', 'chain', 'pods', 'images']))
+    expect(text).toMatch(/: 22 pods/);
+});
+
 test('a grid of nodes accounts for their labels', async () => {
   const labels = { disk: 'ssd', rack: 'r1', team: 'a' };
   const nodes = listNames('n', 5).map((name) => ({ name, labels }));
