@@ -40,6 +40,8 @@ interface MachineContent {
   readonly apps: readonly string[];
   readonly disks: TagItem | undefined;
   readonly box: Area;
+  /** The height at the bottom that stays free of pods, for what a figure adds there. */
+  readonly foot?: number;
 }
 
 export type Machines = readonly MachineContent[];
@@ -164,7 +166,7 @@ export const layoutMachine = memoizeByValue(createMachineMarks);
 
 function createMachineMarks(
   { lang, isDeletable }: { readonly lang: Lang; readonly isDeletable: boolean },
-  { machine: { name, state }, status, pods, apps, disks, box }: MachineContent,
+  { machine: { name, state }, status, pods, apps, disks, box, foot }: MachineContent,
 ): Mark[] {
   const texts = providerTexts[lang];
   const label = `${texts.machine(name)}. ${texts.machineStates[state]}`;
@@ -194,7 +196,7 @@ function createMachineMarks(
   const [, inside] = splitStack(insetArea(box, PADDING, 0), [
     HEIGHTS.name + status.length * HEIGHTS.status,
     {},
-    HEIGHTS.foot,
+    foot ?? HEIGHTS.foot,
   ]);
   const tag =
     disks && createTagMark(disks, { x: inside.x, y: box.y + box.height - HEIGHTS.disks - 1 });

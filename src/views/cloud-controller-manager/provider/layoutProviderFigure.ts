@@ -52,7 +52,12 @@ const MIN_BODY_HEIGHT = { wide: 146, narrow: 228 };
 const ACTIVE_MICROS = 4 * SECOND;
 
 export function layoutProviderFigure(input: SheetInput): Mark[] {
-  if (input.show.has('nodeObjects')) return layoutAboveControls(input, layoutNodeObjects);
+  if (input.show.has('nodeObjects'))
+    return nameLayers(
+      layoutAboveControls(input, layoutNodeObjects),
+      { kubelet: 'machines' },
+      input.show,
+    );
   return layoutAboveControls(input, input.show.has('requests') ? layoutRequestPaths : layoutCloud);
 }
 

@@ -74,10 +74,13 @@ test.each([
 });
 
 test.each([
-  ['still Ready', /stopped .*still Ready: no check$/],
-  ['shutdown taint', /NotReady taint: shutdown .* it is off$/],
-  ['machine exists', /NotReady taint: unreachable .* cut off .* it exists$/],
-  ['Node deleted', /Machine deleted Node deleted no such machine$/],
+  ['still Ready', /stopped .* silent for 1\d s .*still Ready: no check$/],
+  ['shutdown taint', /NotReady taint: shutdown .* silent for 9\d s .* Is it off\? it is off$/],
+  ['machine exists', /cut off .* NotReady taint: unreachable .* Does it exist\? it exists$/],
+  [
+    'Node deleted',
+    /deleted Node deleted .* grace period: 50 s .* Does it exist\? no such machine$/,
+  ],
 ])('cloud starts with nothing in red, and shows the reason for "%s"', async (short, reason) => {
   const film = await drawFilm('cloud', short);
   const texts = film.at(-1).flatMap((mark) => mark.texts ?? []);
@@ -88,9 +91,9 @@ test.each([
 test("cloud's new case marks the provider as down, and the manager only as failing to call it", async () => {
   const shipped = EXPERIMENTS.find(({ scenario }) => scenario.id === 'cloud');
   const end = drawPlay(shipped.experiment, await playNewCase(shipped)).at(-1);
-  expect(readRedTexts(end)).toMatch(
-    /^provider: API down, its calls fail, Machine deleted, NotReady/,
-  );
+  expect(readRedTexts(end)).toMatch(/^provider: API down, its calls fail, deleted, NotReady/);
+  expect(getMark(end, 'failed checks').parts[1].path).toMatch(/^(M[^M]+){5,}$/);
+  expect(getMark(end, 'checks').parts[1].path).toBe('');
 });
 
 test('the requests that a missing route loses are counted once, in red', async () => {

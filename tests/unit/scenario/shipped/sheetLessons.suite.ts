@@ -147,14 +147,14 @@ test('two-writers loses Bob’s change to a copy without a version', () => {
 testStepTexts('zero-of-three', 'hides the reason until after the guess', (texts) => {
   const [, , asked, refused, , fixed] = texts;
   expect(asked).toMatch(/0\/3 .* from 0 to 3 .* ReplicaSet \S+ \? Pods \? Nodes \?$/);
-  expect(refused).toMatch(/FailedCreate Error creating: .* requests.memory for: nginx no pod/);
+  expect(refused).toMatch(/FailedCreate Error creating: .* requests.memory for: nginx missing/);
   expect(fixed).toMatch(/3\/3 ready cpu 100m, memory 64Mi .* ReplicaSet \S+ 3\/3 .* 300m of 1/);
   expect(fixed).not.toContain('Failed');
 });
 
 test('zero-of-three waits for the next retry after the quota is deleted', () => {
   const after = runChallenge('zero-of-three');
-  expect(after(2)).toMatch(/0\/3 .* retry in \d s .* no pod$/);
+  expect(after(2)).toMatch(/0\/3 .* retry in \d s .* missing$/);
   expect(after(12)).toMatch(/3\/3 ready no resource requests .*(web \w\w ){3}(node-\w ?){3}$/);
 });
 
@@ -338,7 +338,7 @@ test('cloud-load-balancers keeps the load balancer while the manager is down', (
 
 testStepTexts('cloud', 'fills a Node in only while it has the taint', (texts) => {
   const [joined, filled, , waiting, skipped, restored] = texts;
-  expect(joined).toMatch(/node-1 NotReady taint: uninitialized no zone/);
+  expect(joined).toMatch(/node-1 Ready taint: uninitialized no zone/);
   expect(filled).toMatch(/node-1 Ready taint removed zone: a/);
   expect(waiting).toMatch(
     /not running .* Node deleted .* node-2 Ready taint: uninitialized no zone/,

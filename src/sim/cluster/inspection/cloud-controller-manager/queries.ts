@@ -1,7 +1,6 @@
 /** Builds the view model of the cloud figure. */
 
 import type { DroppedBody } from '../../../base/kernel/effects';
-import { SECOND } from '../../../base/kernel/time';
 import type { EventId, Micros } from '../../../base/kernel/types';
 import { isCut } from '../../../base/network/state';
 import { CLOUD_CONTROLLERS } from '../../../control-plane/cloud-controller-manager/component';
@@ -30,6 +29,7 @@ import { createRunIndex } from '../../../kube/contract/eventIndex';
 import type { ControllersState } from '../../../kube/controller-runtime/types';
 import type { KubeletState } from '../../../nodes/host/kubeletTypes';
 import type { ChartPathRequest } from '../chartPathView';
+import { buildHeartbeatsView, type HeartbeatsView } from '../controller-manager/heartbeatsView';
 import { getObjectId, getPlainEventMessage } from '../controller-manager/ownerChain';
 import { buildReconcilePath } from '../controller-manager/reconcilePath';
 import { buildLoadBalancerView, listObjectsOfKind } from '../controller-manager/serviceViews';
@@ -49,6 +49,8 @@ export interface CloudView {
   /** By the machine's name. */
   readonly registrations: Readonly<Record<string, Registration>>;
   readonly zoneRequests: readonly ZoneRequest[];
+  /** Null unless there is exactly one machine, because only then has a picture room for it. */
+  readonly timeline: MachineTimeline | null;
   /** The kind of driver that requests volumes. */
   readonly driver: 'csi' | 'in-tree' | 'nobody';
   readonly bands: readonly ResourceBand[];
@@ -58,12 +60,15 @@ export interface CloudView {
 
 /** How a machine's kubelet stands to its Node. */
 interface Registration {
-  /**
-   * `cutOff`: the kubelet runs, but reaches no API server. `reusedNode`: the Node was already there
-   * when the kubelet started.
-   */
-  readonly kubelet: 'stopped' | 'cutOff' | 'running' | 'reusedNode';
+  /** `cutOff`: the kubelet runs, but reaches no API server. */
+  readonly kubelet: 'stopped' | 'cutOff' | 'running';
   readonly hasProviderId: boolean;
+}
+
+/** A machine's heartbeats, and the times at which the provider answered whether it exists. */
+export interface MachineTimeline {
+  readonly heartbeats: HeartbeatsView;
+  readonly checks: readonly { readonly at: Micros; readonly isFailure: boolean }[];
 }
 
 /** A pod whose `nodeSelector` names a zone. */
@@ -181,10 +186,11 @@ export function buildCloudView(moment: QueryContext): CloudView {
     registrations: Object.fromEntries(
       provider.machines.map(({ name }) => [
         name,
-        toRegistration(run, moment.world, name, nodes.get(name)),
+        toRegistration(moment.world, name, nodes.get(name)),
       ]),
     ),
     zoneRequests: listObjectsOfKind<Pod>(run, 'Pod').flatMap(toZoneRequest),
+    timeline: pairs.machines.length === 1 ? buildMachineTimeline(moment) : null,
     driver: driver ?? 'nobody',
     bands: CLOUD_RESOURCE_TYPES.map((resourceType) => ({
       resourceType,
@@ -197,7 +203,6 @@ export function buildCloudView(moment: QueryContext): CloudView {
 }
 
 function toRegistration(
-  run: RunSnapshot,
   { entities, network }: ClusterWorld,
   name: string,
   node?: Node,
@@ -209,10 +214,7 @@ function toRegistration(
   const { servers } = kubelet.connection;
   if (servers.length > 0 && servers.every((server) => isCut(network, id, server)))
     return { kubelet: 'cutOff', hasProviderId };
-  // A timestamp is rounded down to the second.
-  const isReused =
-    node && toRunMicros(run.epoch, node.metadata.creationTimestamp) + SECOND < kubelet.startedAt;
-  return { kubelet: isReused ? 'reusedNode' : 'running', hasProviderId };
+  return { kubelet: 'running', hasProviderId };
 }
 
 function toZoneRequest(pod: Pod): ZoneRequest[] {
@@ -409,6 +411,15 @@ const getTracedCalls = createRunIndex(
     if (pending && !isLost) pending.answer = { code, said, at, event };
   },
 );
+
+function buildMachineTimeline(moment: QueryContext): MachineTimeline {
+  const checks = getTracedCalls(moment.history).flatMap(({ call, answer }) =>
+    call === 'InstanceExists' && answer !== null && answer.event < moment.eventCount
+      ? { at: answer.at, isFailure: answer.code !== 200 }
+      : [],
+  );
+  return { heartbeats: buildHeartbeatsView(moment), checks };
+}
 
 /** For this long, a notable call is not replaced by the routine calls that follow it. */
 const NOTABLE_CALL_HOLD_MICROS = 4_000_000;

@@ -121,3 +121,15 @@ test('the CSI driver comes with the layer of the volumes, and machines name thei
   expect(words).toContain('CSI driver');
   expect(marks.map(({ layer }) => layer)).toContain('machines');
 });
+
+test('a single machine gets a stroke for each question only once it is answered', () => {
+  const at = createBorderView(1, '90s', [{ at: '15s', do: 'machine', target: 'n1', to: 'stop' }]);
+  const layers = new Set(['machines', 'nodeObjects', 'call']);
+  const countQuestions = (seconds: number) =>
+    at(seconds, 780, layers)
+      .marks.find(({ key }) => key === 'checks')
+      .parts[1].path.split('M').length - 1;
+  expect(at(40, 780, layers).words).toMatch(/silent for \d+ s .* still Ready: no check/);
+  expect(countQuestions(40)).toBe(countQuestions(14));
+  expect(countQuestions(89)).toBeGreaterThan(countQuestions(40) + 2);
+});
