@@ -21,7 +21,10 @@ cluster:
     - { name: node-1, zone: a, later: true }
     - { name: node-2, zone: b, later: true, images: ["redis:7"] }
   # Single instances need no election, and its renewals would be most of the run.
-  cloud: { flags: { leader-elect: "false", configure-cloud-routes: "false" } }
+  cloud:
+    flags: { leader-elect: "false", configure-cloud-routes: "false" }
+    # The provider answers after the Node has turned Ready, so that the two can be told apart.
+    latency: 800ms
   controllers: { flags: { leader-elect: "false" } }
   scheduler: { leaderElection: { leaderElect: false } }
 timeline:
@@ -50,12 +53,14 @@ timeline:
     command: kubectl taint node node-2 node.cloudprovider.kubernetes.io/uninitialized=true:NoSchedule
 moments:
   joined: { when: { path: objects.nodes.node-1.metadata.name, equals: node-1 } }
+  ready:
+    { when: { path: &ready objects.nodes.node-1.status.conditions.Ready.status, equals: "True" } }
   filled: { when: { path: objects.nodes.node-1.spec.providerID, exists: true } }
   replaced: { when: { path: objects.nodes.node-2.metadata.name, equals: node-2 } }
   repaired: { when: { path: &id objects.nodes.node-2.spec.providerID, exists: true } }
 poster: 9s
 expect:
-  - { at: 20s, path: &ready objects.nodes.node-1.status.conditions.Ready.status, equals: "True" }
+  - { at: 20s, path: *ready, equals: "True" }
   - { at: 71s, path: &node objects.nodes.node-1, exists: false }
   - { at: 89s, path: *id, exists: false }
   - { path: events.reasons.DeletingNode.count, equals: 1 }
@@ -64,16 +69,19 @@ figure: cloud
 lesson:
   - id: node-uninitialized
     from: { moment: joined, plus: -10ms }
-    stop: { moment: joined }
+    stop: { moment: ready }
     component: cloud-controller-manager
     show: [machines, nodeObjects]
     shows: node/node-1
     clauses:
       - en: "You rent a machine from a cloud provider."
         ko: "클라우드 공급자(cloud provider)에게 머신을 빌려요."
-      - en: "The machine’s kubelet creates a Node object, the cluster’s record of it. The record has blanks, and a taint that keeps pods away."
-        ko: "머신의 kubelet이 클러스터에 노드 오브젝트(Node object)를 만들어요. 아직 빈칸이 있고, 파드를 막는 테인트가 붙어 있어요."
+      - en: "The machine’s kubelet creates a Node object, the cluster’s record of it."
+        ko: "머신의 kubelet이 노드 오브젝트(Node object)를 만들어요."
         when: { moment: joined }
+      - en: "It turns `Ready`, but has blanks, and a taint that keeps pods away."
+        ko: "`Ready` 상태가 돼도 빈칸과, 파드를 막는 테인트는 남아요."
+        when: { moment: ready }
     real:
       - { object: node/node-1, fields: [spec.taints], mark: [uninitialized] }
     notes:
@@ -111,17 +119,17 @@ lesson:
             - name: stopped
               label: { en: stopped, ko: 중지 }
               value:
-                action: { at: 12s, name: change, do: machine, target: node-1, to: stop }
+                action: { at: 28s, name: change, do: machine, target: node-1, to: stop }
                 command: openstack server stop node-1
             - name: unreachable
               label: { en: unreachable, ko: 연결 끊기 }
               value:
-                action: { at: 12s, name: change, do: isolate, target: node-1 }
+                action: { at: 28s, name: change, do: isolate, target: node-1 }
                 command: ssh node-1 sudo ip link set eth0 down
             - name: deleted
               label: { en: deleted, ko: 삭제 }
               value:
-                action: { at: 12s, name: change, do: machine, target: node-1, to: delete }
+                action: { at: 28s, name: change, do: machine, target: node-1, to: delete }
                 command: openstack server delete node-1
           start: stopped
         - name: wait
@@ -130,10 +138,10 @@ lesson:
           values:
             - name: 10s
               label: { en: 10 s, ko: 10초 뒤 }
-              value: { at: 22s, command: sleep 10; kubectl get nodes }
+              value: { at: 38s, command: sleep 10; kubectl get nodes }
             - name: 90s
               label: { en: 90 s, ko: 90초 뒤 }
-              value: { at: 102s, command: sleep 90; kubectl get nodes }
+              value: { at: 118s, command: sleep 90; kubectl get nodes }
           start: 10s
       showMe:
         tempting: { machine: stopped, wait: 90s }
@@ -141,7 +149,7 @@ lesson:
       newCase:
         name: provider
         usual: null
-        changed: { at: 13s, do: cloud, outage: true }
+        changed: { at: 29s, do: cloud, outage: true }
         question:
           en: The provider’s API goes down right after the deletion. What becomes of the Node?
           ko: 머신을 삭제한 직후 공급자의 API에 장애가 났어요. 노드 오브젝트는 어떻게 될까요?
@@ -158,10 +166,14 @@ lesson:
         silent: { when: { path: *ready, equals: Unknown } }
         answered:
           when: { event: { type: CloudReply, where: { call: InstanceExists } }, after: silent }
-      from: 11900ms
-      through: [{ moment: change, plus: 500ms }, { moment: silent }, { moment: answered }]
+      from: 27900ms
+      through:
+        - { moment: change, plus: 500ms }
+        - { moment: change, plus: 10s }
+        - { moment: silent }
+        - { moment: answered }
       stop: { moment: look }
-      until: 103s
+      until: 119s
       wait: 1s
       show: [machines, nodeObjects, call, controls]
       outcomes:
