@@ -8,6 +8,7 @@ import type {
   MachineProcess,
   MachineView,
 } from '../../sim/nodes/host/machineTypes';
+import { compareNames } from '../../viz/compareNames';
 import type { PodItem } from '../../viz/kit/pod';
 import type { MapModel, MapNode } from '../map/mapModel';
 import {
@@ -42,7 +43,7 @@ export function listHandBuiltMachines(
   if (isConcealed || views.length > MAX_MACHINES || views.some(isKubeadmControlPlane)) return [];
   const nodes = [...map.nodes, ...(map.controlPlaneNodes ?? [])];
   return views
-    .toSorted((a, b) => a.address.localeCompare(b.address, 'en', { numeric: true }))
+    .toSorted((a, b) => compareNames(a.address, b.address))
     .flatMap((view) => {
       const { contents } = view;
       if (contents === undefined) return [];

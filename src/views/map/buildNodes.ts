@@ -7,6 +7,7 @@ import type {
 } from '../../sim/cluster/inspection/apiserver/objectViews';
 import { toMilliValue } from '../../sim/kube/api/quantity';
 import type { KubeletView } from '../../sim/nodes/host/kubeletTypes';
+import { compareNames } from '../../viz/compareNames';
 import { describeClusterPods } from './clusterPods';
 import type { MapLink, MapNode, MapPod } from './mapModel';
 
@@ -69,7 +70,6 @@ interface NodeSources {
 }
 
 const NO_PODS: readonly MapPod[] = [];
-const nameOrder = new Intl.Collator('en', { numeric: true });
 const milliCpuCache = new WeakMap<NodeView, number>();
 
 export function buildNodes(
@@ -118,9 +118,7 @@ export function buildNodes(
   if (hasSameItems(nodes, previous)) return previous;
   const isSorted = names.size === 0 && nodes.every(({ zone }, i) => zone === kept[i]?.zone);
   if (isSorted) return nodes;
-  return nodes.sort(
-    (a, b) => nameOrder.compare(a.zone, b.zone) || nameOrder.compare(a.name, b.name),
-  );
+  return nodes.sort((a, b) => compareNames(a.zone, b.zone) || compareNames(a.name, b.name));
 }
 
 function getMilliCpu(view: NodeView): number {

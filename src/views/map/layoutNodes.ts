@@ -4,6 +4,7 @@
  */
 
 import { groups } from 'd3-array';
+import { compareNames } from '../../viz/compareNames';
 import { type Area, area, getCenter } from '../../viz/geometry';
 import { createKitMark } from '../../viz/kit/kitMark';
 import { type Mark, markText } from '../../viz/marks';
@@ -36,8 +37,6 @@ const ZONE = { title: 17, padding: 3 };
 const MAX_ROW_HEIGHT = 190;
 /** What the scissors take on each side of a wire. */
 const SCISSORS_SPACE = 9;
-
-const nameOrder = new Intl.Collator('en', { numeric: true });
 
 function isBroken({ condition, kubelet, link }: MapNode): boolean {
   return condition !== 'ready' || kubelet !== 'running' || link.isCut;
@@ -96,8 +95,8 @@ export function layoutNodes(context: MapContext, geometry: NodesGeometry): Nodes
   const { shown, folded, foldsWorkers } = chooseNodes(context, length, sizes);
   const hasRoomForWords = isTall && length - WORDED_COUNT.width >= shown.length * WORDED_COUNT.node;
   const countSize = hasRoomForWords ? WORDED_COUNT.width : sizes.count;
-  const byName = shown.toSorted((a, b) => nameOrder.compare(a.name, b.name));
-  const zones = groups(byName, ({ zone }) => zone).sort(([a], [b]) => nameOrder.compare(a, b));
+  const byName = shown.toSorted((a, b) => compareNames(a.name, b.name));
+  const zones = groups(byName, ({ zone }) => zone).sort(([a], [b]) => compareNames(a, b));
   const measureNode = (gap: number, framesLength: number) => {
     const room = length - framesLength - (folded.length > 0 ? countSize + GAPS.roomy : 0);
     return Math.min(sizes.max, Math.floor((8 * (room + gap)) / shown.length) / 8 - gap);

@@ -4,6 +4,7 @@
  */
 
 import { getColumn } from '../../../viz/arrange';
+import { compareNames } from '../../../viz/compareNames';
 import { getFluidSize } from '../../../viz/fluidCanvas';
 import { type Area, area, getCenter, getLowestEdge } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';
@@ -73,7 +74,7 @@ function sortChain(chain: Chain): Chain {
   const nodes = chain.nodes.toSorted((a, b) => compareNodes(a.name, b.name));
   if (!isNumbered(chain))
     return { ...chain, nodes, pods: chain.pods.toSorted((a, b) => compareNodes(a.node, b.node)) };
-  const pods = chain.pods.toSorted((a, b) => a.id.localeCompare(b.id, 'en', { numeric: true }));
+  const pods = chain.pods.toSorted((a, b) => compareNames(a.id, b.id));
   const order = [...pods.map(({ node }) => node), ...nodes.map(({ name }) => name)];
   return {
     ...chain,
@@ -123,7 +124,7 @@ function layoutWithGrid(chain: Chain, input: SheetInput, height: number): Mark[]
 
 /** A pod without a node comes last. */
 function compareNodes(a: string, b: string): number {
-  return Number(a === '') - Number(b === '') || a.localeCompare(b, 'en', { numeric: true });
+  return Number(a === '') - Number(b === '') || compareNames(a, b);
 }
 
 function layoutOwners(chain: Chain, input: SheetInput, gap: number): Owners {

@@ -1,6 +1,7 @@
 /** kube-scheduler: its queue, its phases, and how each node did for the current command's pod. */
 
 import { getColumn } from '../../../viz/arrange';
+import { compareNames } from '../../../viz/compareNames';
 import { type Area, area, getCenter } from '../../../viz/geometry';
 import { createStageMark, type StageItem } from '../../../viz/kit/component';
 import { createKitMark } from '../../../viz/kit/kitMark';
@@ -110,7 +111,7 @@ export function layoutPlacement(
   const rows = placement.nodes
     .toSorted((a, b) => Number(b.node === placement.node) - Number(a.node === placement.node))
     .slice(0, Math.floor(bounds.height / rowHeight.min))
-    .sort((a, b) => a.node.localeCompare(b.node, 'en', { numeric: true }));
+    .sort((a, b) => compareNames(a.node, b.node));
   const pitch = Math.min(rowHeight.max, bounds.height / rows.length);
   const nameWidth = Math.min(
     width / 2,

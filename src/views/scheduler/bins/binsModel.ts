@@ -15,6 +15,7 @@ import { DEFAULT_SCHEDULER } from '../../../sim/control-plane/scheduler/schedule
 import type { SchedulerView } from '../../../sim/control-plane/scheduler/types';
 import { toMilliValue, toWholeUnits } from '../../../sim/kube/api/quantity';
 import { CONTROL_PLANE_NAME } from '../../../sim/kube/config/topology';
+import { compareNames } from '../../../viz/compareNames';
 import type { Tone } from '../../../viz/marks';
 import { findPodTones, listWorkloads } from '../../map/clusterPods';
 import { listDeletedMachines } from '../../map/deletedMachines';
@@ -90,8 +91,6 @@ export const MIN_WIDTH_FOR_SIDE = 510;
 export function hasFewControls({ isOpened = false, hasCards = false, size }: BinsInput): boolean {
   return isOpened && hasCards && size.width < MIN_WIDTH_FOR_SIDE;
 }
-
-const compareNames = new Intl.Collator('en', { numeric: true }).compare;
 
 const CONTROL_PLANE_SUFFIX = new RegExp(`(^|-)(${CONTROL_PLANE_NAME})$`);
 
