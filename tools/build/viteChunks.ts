@@ -45,8 +45,18 @@ const PAGE_GROUPS: readonly ChunkGroup[] = [
       'src/features/activities/lesson/LessonPage.tsx',
       'src/viz/SheetFigure.tsx',
       'src/viz/svg.ts',
-      // Otherwise the next group takes it, and every run waits for that figure.
+      // Otherwise the next group takes these, and every picture waits for that figure.
+      'src/actions/powerButtons.ts',
+      'src/hooks/captionContext.ts',
+      'src/i18n/capitalize.ts',
       'src/sim/base/kernel/lists.ts',
+      'src/sim/base/kernel/time.ts',
+      'src/sim/base/text/plural.ts',
+      'src/viz/compareNames.ts',
+      'src/viz/kit/',
+      'src/viz/omissions.ts',
+      'src/viz/placeLabel.ts',
+      'src/viz/stack.ts',
     ],
   },
   // The only figure that is made of many small modules which Explore's panels import too.
