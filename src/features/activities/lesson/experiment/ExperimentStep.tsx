@@ -199,7 +199,9 @@ export function ExperimentStep({
 
   const forwardButton = getForwardButton();
   const offer = getSecondaryButton();
-  const secondaryButton = offer?.label === forwardButton.label ? null : offer;
+  const isRepeated =
+    offer?.label === forwardButton.label || offer?.onPress === forwardButton.onPress;
+  const secondaryButton = isRepeated ? null : offer;
   return (
     <LessonContext
       value={{

@@ -99,6 +99,7 @@ test('"Show me" plays the tempting choice with its real error, and then a right 
     'must be less than or equal to cpu limit',
   );
   expect(find('[data-hint]').getAttribute('data-hint')).toContain('The solution is next.');
+  expect(document.querySelector('.experiment-offer')).toBeNull();
   await press('Show a solution');
   await waitForStatus('judged');
   await press('See the rule');
