@@ -133,7 +133,7 @@ lesson:
                 command: openstack server delete node-1
           start: stopped
         - name: wait
-          label: { en: Check after, ko: 확인 시점 }
+          label: { en: You then wait, ko: 내가 볼 시점 }
           on: kubelet/node-1
           values:
             - name: 10s
@@ -206,10 +206,10 @@ lesson:
           short: { en: machine exists, ko: 머신 있음 }
         - if: { all: [*not-ready, { path: cloud.machines.node-1.state, equals: deleted }] }
           text:
-            en: "An error does not say that the machine is gone. The manager keeps the `NotReady` Node, and asks again."
-            ko: "오류는 머신이 없다는 답이 아니에요. 매니저는 `NotReady` 상태인 노드를 남겨 두고 다시 물어봐요."
+            en: "An error does not say that the machine is gone, so the manager keeps the Node. The taint is from kube-controller-manager."
+            ko: "오류는 머신이 없다는 답이 아니라서 매니저는 노드를 남겨 둬요. 테인트는 kube-controller-manager가 붙였어요."
           short: { en: no answer, ko: 답 없음 }
-          guess: { en: It is only NotReady, ko: NotReady만 돼요 }
+          guess: { en: It is kept as NotReady, ko: NotReady로 남아요 }
       rule:
         en: "A silent Node turns `NotReady` after about fifty seconds. Only then does the manager ask, and only “no such machine” deletes the Node."
         ko: "하트비트가 끊긴 노드는 약 50초 뒤 `NotReady` 상태가 돼요. 매니저는 그제야 물어보고, 머신이 없다는 답을 받아야만 노드를 삭제해요."

@@ -127,7 +127,8 @@ export function describeCall(state: CallState, labels: CloudTexts): string[] {
     const [waiting] = labels.waiting(Math.floor(age / SECOND));
     return isFailure ? [lost] : [waiting, '…'];
   }
-  if (isFailure) return [result, result.replace(ERROR_DETAILS, '')];
+  const error = labels.errors[result] ?? result;
+  if (isFailure) return [error, error.replace(ERROR_DETAILS, '')];
   const meaning = labels.resultDescriptions[`${call} ${result}`];
   if (!meaning) return [result];
   return [result === 'ok' ? meaning : `${result}: ${meaning}`, result];

@@ -72,6 +72,8 @@ const en = {
     'InstanceShutdown false': 'it is on',
     'InstanceMetadata ok': 'zone, type, address',
   } as Readonly<Record<string, string>>,
+  /** Translations of the simulated provider's errors, by their message. */
+  errors: {} as Readonly<Record<string, string>>,
   calls: {
     InstanceExists: 'Does this machine exist? Only nodes that are not ready are checked.',
     InstanceShutdown: 'Is the machine switched off?',
@@ -223,6 +225,7 @@ const ko: CloudTexts = {
     'InstanceShutdown false': '켜져 있어요',
     'InstanceMetadata ok': '영역, 종류, 주소',
   },
+  errors: { 'the provider is unavailable': '공급자를 쓸 수 없어요' },
   calls: {
     InstanceExists: '그런 머신이 있나요? 준비되지 않은 노드만 물어봐요.',
     InstanceShutdown: '머신이 꺼져 있나요?',

@@ -169,7 +169,7 @@ function describeLatestCheck(input: ChecksInput, name: string, maxWidth: number)
   const question = { id: 'question', label, text, kind: 'request', tone: TONE } as const;
   if (responseProgress === 0) return [question];
   const isMissing = call === 'InstanceExists' && result === 'false';
-  const words = labels.resultDescriptions[`${call} ${result}`] ?? result;
+  const words = labels.resultDescriptions[`${call} ${result}`] ?? labels.errors[result] ?? result;
   const answer = {
     id: 'answer',
     label,

@@ -61,6 +61,12 @@ test.each([403, 404, 409, 429, 503])('a response with %i is drawn as a failure',
   expect(draw({ answer })).toEqual({ text: 'refused', isRed: true, isDashed: true });
 });
 
+test('the error of an outage is translated', () => {
+  const answer = { code: 503, said: 'the provider is unavailable', at: 8e6 };
+  const state = findCall(INPUT, createBand({ answer }));
+  expect(describeCall(state, cloudTexts.ko)[0]).toBe('공급자를 쓸 수 없어요');
+});
+
 test('a lost call is a failure, and an unanswered one counts its seconds', () => {
   expect(draw({ isLost: true })).toEqual({ text: 'lost', isRed: true, isDashed: true });
   expect(draw({})).toEqual({ text: 'no response for 3 s', isRed: false, isDashed: true });
