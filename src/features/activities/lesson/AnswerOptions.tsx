@@ -8,6 +8,7 @@ import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import type { Lang } from '../../../i18n/text';
 import type { Guess } from '../../../protocols/guess';
 import { isCorrectGuess } from '../../../store/guesses';
+import { compareNames } from '../../../viz/compareNames';
 import { findMatchingVariant, renderNarration } from '../../../worker/lessons/narration';
 import type { QuestionAnswer } from '../../../worker/protocol/types';
 import { getFigureQuestion } from '../../session/playback/trackSegments';
@@ -163,7 +164,7 @@ function OptionList({ activeQuestion }: { readonly activeQuestion: ActiveQuestio
 
 /**
  * For an entity question, lists only the picked and the correct entity, because the candidates are
- * in the figure.
+ * in the figure. They are in the figure's order, by name.
  */
 function listOptions(
   question: ActiveQuestion['question'],
@@ -179,7 +180,7 @@ function listOptions(
     }));
   const pickedEntities = guess?.kind === 'entity' ? [guess.entity] : [];
   const correctEntities = answer?.kind === 'entity' ? [answer.entity] : [];
-  return [...new Set([...correctEntities, ...pickedEntities])].map((entity) => {
+  return [...new Set([...correctEntities, ...pickedEntities])].sort(compareNames).map((entity) => {
     const name = entity.slice(entity.lastIndexOf('/') + 1);
     const text = question.among === 'zone' ? `${lessonTexts[lang].zone} ${name}` : name;
     const because = (question.others[name] ?? question.because)?.[lang] ?? null;
