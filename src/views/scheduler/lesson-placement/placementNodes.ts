@@ -153,7 +153,10 @@ function buildColumn(ctx: PlacementContext, node: PlacementNode, box: Area): Nod
       .map((tag) => shortenTag(tag, box.width - TAG_MARGINS)),
     isAvoided: tags.some(({ layer }) => layer === 'soft'),
     hasHandles: true,
-    gauges: ctx.show.has('capacity') ? listGauges(ctx, node) : [],
+    ...(ctx.show.has('capacity') && {
+      gauges: listGauges(ctx, node),
+      lacksCpu: isLacking(ctx, node, 'cpu'),
+    }),
     reservedHeight: measureTaintMatch(ctx, node),
     reservedWidth: measureUsageGauge(ctx, box),
     ...(hasOptionalStatus && { status: describeStatus(ctx, node, box) }),
@@ -170,18 +173,21 @@ function describeStatus(ctx: PlacementContext, node: PlacementNode, box: Area): 
   return showsFree ? freeCpu(freeMilliCpu / MILLI_CPU_PER_CPU) : '';
 }
 
-function listGauges({ review, nodes }: PlacementContext, node: PlacementNode): ResourceGauge[] {
+/** Whether a pod that fits nowhere has found too little of the resource on this node. */
+function isLacking({ review }: PlacementContext, node: PlacementNode, resource: string): boolean {
   const result =
     review?.node === '' ? review.nodes.find(({ name }) => name === node.name) : undefined;
-  const lacking = result?.refusals.flatMap(({ operands }) =>
-    operands.map(({ resource }) => resource),
-  );
+  const operands = result?.refusals.flatMap((refusal) => refusal.operands) ?? [];
+  return operands.some((operand) => operand.resource === resource);
+}
+
+function listGauges(ctx: PlacementContext, node: PlacementNode): ResourceGauge[] {
   return GAUGED_RESOURCES.map((resource) => ({
     resource,
     requested: node.requested[resource] ?? 0,
     total: node.allocatable[resource] ?? 0,
-    scaleMax: Math.max(...nodes.map(({ allocatable }) => allocatable[resource] ?? 0)),
-    isLacking: lacking?.includes(resource) ?? false,
+    scaleMax: Math.max(...ctx.nodes.map(({ allocatable }) => allocatable[resource] ?? 0)),
+    isLacking: isLacking(ctx, node, resource),
   })).filter(({ total }) => total > 0);
 }
 

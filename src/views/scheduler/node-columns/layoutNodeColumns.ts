@@ -63,6 +63,8 @@ export interface NodeColumn {
   readonly isJoining?: boolean;
   /** It has a taint with the effect `PreferNoSchedule`. */
   readonly isAvoided?: boolean;
+  /** A Pending pod asks for more CPU than is free. */
+  readonly lacksCpu?: boolean;
   readonly gauges?: readonly ResourceGauge[];
   /** Tags to draw instead of the default ones for taints and usage. */
   readonly tags?: readonly TagItem[];
@@ -247,7 +249,8 @@ function layoutNode(
     column.status === undefined
       ? describeStatus(column, node.milliCpu - requested, texts)
       : [column.status];
-  const color = node.isOff || !node.isReady || requestedCpus > cpus ? 'no' : 'quiet';
+  const isShort = column.lacksCpu || requestedCpus > cpus;
+  const color = node.isOff || !node.isReady || isShort ? 'no' : 'quiet';
   // The power handle reaches into the status line, so only the shortest wording may pass below it.
   const clearWidth = right - left - STATUS_LINE.x;
   const lineStatus = status.filter(
