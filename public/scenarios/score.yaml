@@ -242,7 +242,7 @@ lesson:
           newCaseText:
             en: "Both nodes would keep the same free CPUs. That is a larger share of the smaller `node-2`, which wins, {two} to {one}."
             ko: "남는 CPU의 개수는 같아요. 하지만 비율로는 작은 `node-2`가 더 많이 남아서 {two}점 대 {one}점으로 이겨요."
-          short: { en: lost on share, ko: 비율에서 짐 }
+          short: { en: lost on resources, ko: 리소스에서 짐 }
           guess: { en: To node-2, ko: node-2 }
         - if: { all: [*on-small, *roomier-small, *has-image] }
           text:
@@ -345,8 +345,8 @@ summary:
       ko: 여유 리소스는 여러 점수 중 하나예요. 이미지, 어피니티, 테인트, 파드 분배도 점수에 반영돼요.
   task:
     text:
-      en: "`node-2` is busy, but wins because it already has the image of `model`. Change the scheduler’s weights so that the emptier `node-1` wins. They are in `/etc/kubernetes/scheduler-config.yaml` on `cp-1` (`ssh cp-1`), and the scheduler reads them when it starts."
-      ko: "`node-2` 노드는 붐비지만 `model` 이미지를 이미 갖고 있어서 선택돼요. 더 한가한 `node-1` 노드가 선택되도록 스케줄러의 가중치를 바꾸세요. 가중치는 `cp-1` 노드(`ssh cp-1`)의 `/etc/kubernetes/scheduler-config.yaml` 파일에 있고, 스케줄러는 시작할 때 이 파일을 읽어요."
+      en: "In another cluster, `node-2` is busy, but wins because it already has the image of `model`. Change the scheduler’s weights so that the emptier `node-1` wins. They are in `/etc/kubernetes/scheduler-config.yaml` on `cp-1` (`ssh cp-1`), and the scheduler reads them when it starts."
+      ko: "이번에는 다른 클러스터예요. `node-2` 노드는 붐비지만 `model` 이미지를 이미 갖고 있어서 선택돼요. 더 한가한 `node-1` 노드가 선택되도록 스케줄러의 가중치를 바꾸세요. 가중치는 `cp-1` 노드(`ssh cp-1`)의 `/etc/kubernetes/scheduler-config.yaml` 파일에 있고, 스케줄러는 시작할 때 이 파일을 읽어요."
     start: 15s
     settle: 25s
     keepUntil: 0s

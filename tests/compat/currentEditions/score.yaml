@@ -242,7 +242,7 @@ lesson:
           newCaseText:
             en: "Both nodes would keep the same free CPUs. That is a larger share of the smaller `node-2`, which wins, {two} to {one}."
             ko: "남는 CPU의 개수는 같아요. 하지만 비율로는 작은 `node-2`가 더 많이 남아서 {two}점 대 {one}점으로 이겨요."
-          short: { en: lost on share, ko: 비율에서 짐 }
+          short: { en: lost on resources, ko: 리소스에서 짐 }
           guess: { en: To node-2, ko: node-2 }
         - if: { all: [*on-small, *roomier-small, *has-image] }
           text:

@@ -21,7 +21,7 @@ import {
 } from '../node-columns/scoreLines';
 import { isDecided, type PlacementContext } from './placementContext';
 
-/** The plugins of `rope`, by the layer that reveals them. */
+/** The plugins that a layer reveals. They keep their line when all nodes get the same points. */
 const REVEALED_PLUGINS = { room: 'NodeResourcesFit', image: 'ImageLocality' };
 /** `usual` lines are reserved before the first score, so that the nodes stay in place. */
 const LINE_COUNT = { usual: 2, max: 3 };
@@ -32,11 +32,11 @@ function listScores({ review }: PlacementContext): NodeScore[] {
 }
 
 function listLines(ctx: PlacementContext): string[][] {
-  if (!ctx.show.has('rope'))
-    return listScoreLines(listScores(ctx), ctx.spread ? LINE_COUNT.usual : LINE_COUNT.max);
-  return Object.entries(REVEALED_PLUGINS)
+  const revealed = Object.entries(REVEALED_PLUGINS)
     .filter(([layer]) => ctx.show.has(layer))
-    .map(([, plugin]) => [plugin]);
+    .map(([, plugin]) => plugin);
+  if (ctx.show.has('rope')) return revealed.map((plugin) => [plugin]);
+  return listScoreLines(listScores(ctx), ctx.spread ? LINE_COUNT.usual : LINE_COUNT.max, revealed);
 }
 
 export function measureScores(ctx: PlacementContext): number {

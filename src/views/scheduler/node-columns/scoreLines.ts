@@ -47,14 +47,18 @@ interface Line {
   readonly fraction?: number;
 }
 
-/** Gives a line to the leading plugins, and to each that rates the nodes differently. */
-export function listScoreLines(scores: readonly NodeScore[], maxLines: number): string[][] {
+/** Gives a line to the leading and the `pinned` plugins, and to each that rates the nodes differently. */
+export function listScoreLines(
+  scores: readonly NodeScore[],
+  maxLines: number,
+  pinned: readonly string[] = [],
+): string[][] {
   const plugins = (scores[0]?.plugins ?? []).map(({ plugin }) => plugin);
   const differs = (plugin: string) =>
     new Set(scores.map((score) => sumPoints(score, [plugin]))).size > 1;
   const shown = [
     ...new Set([
-      ...LEADING_PLUGINS.filter((plugin) => plugins.includes(plugin)),
+      ...[...LEADING_PLUGINS, ...pinned].filter((plugin) => plugins.includes(plugin)),
       ...plugins.filter(differs),
     ]),
   ];

@@ -50,7 +50,7 @@ const en = {
   } as TextsByName,
   others: 'Others',
   sum: ['Sum'],
-  sumAndShared: ['Sum + plugins that tie everywhere', 'Sum + other plugins', 'Sum + others'],
+  sumAndShared: ['Sum + other plugins', 'Sum + others'],
   sumHint: (plugins: string) =>
     `The sum of the points above. These plugins rate all nodes equally: ${plugins}.`,
   scale: 'A plugin gives 0 to 100 points, times its weight.',
@@ -109,7 +109,7 @@ const ko: VerdictTexts = {
   },
   others: '나머지',
   sum: ['합계'],
-  sumAndShared: ['합계 + 노드마다 같은 플러그인 점수', '합계 + 다른 플러그인', '합계 + 기타'],
+  sumAndShared: ['합계 + 다른 플러그인', '합계 + 기타'],
   sumHint: (plugins) => `위 점수의 합이에요. 모든 노드에 같은 점수를 준 플러그인: ${plugins}.`,
   scale: '플러그인마다 0~100점에 가중치를 곱해요.',
   scoreHints: {

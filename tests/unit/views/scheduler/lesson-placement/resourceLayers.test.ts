@@ -9,7 +9,7 @@ import type { Mark } from '../../../../../src/viz/marks';
 import { runExperiment } from '../../../../../src/worker/experiments/experimentRun';
 import { ScenePlayback } from '../../../../../src/worker/lessons/sceneTiming';
 import { readButtonLesson } from '../../../../support/buttonLessons';
-import { getMark, hasMark, readText, readTone } from '../../../../support/drawnMarks';
+import { getMark, hasMark, readStyles, readText, readTone } from '../../../../support/drawnMarks';
 import { SHIPPED } from '../../../scenario/shipped/shipped';
 
 const PHONE = area(0, 0, 358, 280);
@@ -149,6 +149,8 @@ describe('capacity', () => {
     expect(readVerdict(marks, 'new-node-train')).toMatch(/^train: .*memory, disk \(fail\)$/);
     const gauges = ['memory/new-node', 'ephemeral-storage/new-node', 'ephemeral-storage/node-c1'];
     expect(gauges.map((key) => readTone(marks, key))).toEqual(['fail', 'fail', 'muted']);
+    const isCpuRed = (node: string) => readStyles(marks, `node/${node}`).includes('no');
+    expect(['new-node', 'node-c1'].map(isCpuRed)).toEqual([false, true]);
   });
 });
 
@@ -208,6 +210,11 @@ describe('scores', () => {
     expect(readPoints(marks, 'node-2')).toBe(points);
     expect(readText(marks, 'queue')).toMatch(new RegExp(`${strategy}Allocated × 5$`, 'i'));
     expect([listOutlined(setup).length, listOutlined(marks).length]).toEqual([0, outlined]);
+  });
+
+  test('the image keeps its line when no node has it', async () => {
+    const { marks } = await createPlayer('score')('1000m', 'new');
+    expect(readPoints(marks, 'node-2')).toMatch(/^Resources.* 66\|Image locality 0\|Sum/);
   });
 
   const players = { affinity: createPlayer('affinity'), zones: createPlayer('zone-spread') };
