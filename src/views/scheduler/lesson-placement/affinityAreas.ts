@@ -14,7 +14,7 @@ import { createTagMark, measureTag, type TagItem } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
 import { measureMarks } from '../../../viz/stack';
 import { createHatchMark } from './limitGauge';
-import { listNodePods, type PlacementContext } from './placementContext';
+import { getVerdictLayer, listNodePods, type PlacementContext } from './placementContext';
 import { buildPodItem } from './placementItems';
 import { describeVersion, isStuck } from './rolloutPods';
 import { topologyTexts } from './topologyTexts';
@@ -104,7 +104,7 @@ export function layoutAffinityAreas(ctx: PlacementContext, drawn: readonly Mark[
       : selectsPod(term, ruleOwner, pod);
   // If the nodes' filter results are hidden, these tags turn red to explain why the pod is
   // unschedulable.
-  const isAtFault = isForbidden(kind) && isStuck(ctx) && !ctx.show.has('verdicts');
+  const isAtFault = isForbidden(kind) && isStuck(ctx) && getVerdictLayer(ctx.show) === undefined;
   const tone = isAtFault ? 'fail' : 'scheduler';
   const domains = groups(ctx.nodes, ({ node }) => node.metadata.labels?.[term.topologyKey]);
   return domains.flatMap(([value, nodes]) => {

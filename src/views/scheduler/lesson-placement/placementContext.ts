@@ -168,7 +168,7 @@ export function focusOnPod(
 }
 
 /** Each of these layers draws the row of verdicts. */
-const VERDICT_LAYERS = ['verdicts', 'terms', 'capacity', 'selectors', 'rope', 'asked'];
+const VERDICT_LAYERS = ['verdicts', 'terms', 'capacity', 'selectors', 'rope', 'asked', 'rollout'];
 
 export function getVerdictLayer(layers: ReadonlySet<string>): string | undefined {
   return VERDICT_LAYERS.find((layer) => layers.has(layer));

@@ -53,6 +53,7 @@ test.each([
     '1 ScheduleAnyway',
     [/power off/, /^b-large(\|shop){4}$/, /^c-small(\|shop){2}$/],
   ],
+  ['anti-affinity', 'required 1 0', Array(3).fill(/^anti-affinity.*Must stay/)],
   ['near-data', 'node required', [/^Pod affinity/, /^Pod affinity/, /^no CPU free.*cache/]],
 ])('%s with %s', async (id, choices, patterns) => {
   expect(await readNodes(id, choices)).toEqual(patterns.map((item) => expect.stringMatching(item)));
