@@ -7,7 +7,6 @@ import type { Lang } from '../../../i18n/text';
 import type { PicturePod } from '../../../scenario/levels/roles/scheduler';
 import { MILLI_CPU_PER_CPU } from '../../../sim/kube/api/quantity';
 import { type Area, area, clamp, getCenter } from '../../../viz/geometry';
-import { createComponentMark } from '../../../viz/kit/component';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createNoteMark } from '../../../viz/kit/note';
 import type { Mark } from '../../../viz/marks';
@@ -16,13 +15,14 @@ import {
   type PodBlock,
   toLevelBlock,
 } from '../../scheduler/node-columns/podBlock';
+import { createQueueBand } from '../../scheduler/node-columns/queueBand';
 import {
   type SchedulerLevelTexts,
   schedulerLevelTexts,
 } from '../../scheduler/node-columns/schedulerTexts';
 import type { SchedulerScene } from './schedulerScene';
 
-const HEADER_HEIGHT = 30;
+const HEADER_HEIGHT = 22;
 const PADDING = 6;
 const MIN_POD_HEIGHT = 30;
 const ROW = { minHeight: 17, maxHeight: 26, gap: 2 };
@@ -53,8 +53,9 @@ export function layoutQueueCard(scene: SchedulerScene, options: QueueOptions): Q
   const podHeight = ((first?.milliCpu ?? MILLI_CPU_PER_CPU) / MILLI_CPU_PER_CPU) * cpuHeight;
   const { pod, later, pendingPlace } = divideCard(bounds, podHeight, isNarrow);
   const title = scene.isStudents ? texts.you : 'kube-scheduler';
-  const you = { id: 'you', name: title, label: texts.youLabel, tone: 'scheduler' } as const;
-  const card = [createComponentMark({ ...you, state: 'open' }, bounds)];
+  const you = { id: 'you', title: [title], label: texts.youLabel, tone: 'scheduler' } as const;
+  const titlePlace = { titleEnd: bounds.width - 2 * PADDING, titleHeight: HEADER_HEIGHT + PADDING };
+  const card = [createQueueBand({ ...you, ...titlePlace }, bounds)];
   const pods = layoutLaterPods(others, scene.upcoming, later, texts);
   if (first === undefined && pods.length === 0) {
     const at = { x: getCenter(bounds).x, y: getCenter(bounds).y + HEADER_HEIGHT / 2 };

@@ -1,4 +1,4 @@
-/** Draws the band above the nodes in which pods wait for a scheduler. */
+/** Draws the band in which pods wait for a scheduler. */
 
 import type { Area } from '../../../viz/geometry';
 import { BASE_FONT_SIZE, createKitMark, type KitItem } from '../../../viz/kit/kitMark';
@@ -13,15 +13,24 @@ interface QueueBand extends KitItem {
   /** The scheduler's name and state, which end `titleEnd` from the band's left. */
   readonly title: readonly string[];
   readonly titleEnd: number;
+  /** The height of the title's row, in a band whose pods are below the title. */
+  readonly titleHeight?: number;
   /** A band of another tone than `scheduler` is dashed: nothing takes its pods. */
   readonly tone: Tone;
 }
 
-export function createQueueBand({ title, titleEnd, tone, ...item }: QueueBand, box: Area): Mark {
+export function createQueueBand(band: QueueBand, box: Area): Mark {
+  const { title, titleEnd, titleHeight = box.height, tone, ...item } = band;
   return createKitMark('box', item, tone, box, {
     body: { radius: 8, fill: 'wash', stroke: 'tone', ...(tone !== 'scheduler' && { dash: '5 3' }) },
     texts: title.map((line, i) =>
-      markText(line, titleEnd, getLineY(i, title.length, box), BASE_FONT_SIZE, 'right strong tone'),
+      markText(
+        line,
+        titleEnd,
+        getLineY(i, title.length, titleHeight),
+        BASE_FONT_SIZE,
+        'right strong tone',
+      ),
     ),
   });
 }
@@ -35,7 +44,7 @@ export function createEmptySlot(item: KitItem, lines: readonly string[], slot: A
       return markText(
         text,
         slot.width / 2,
-        getLineY(i, lines.length, slot),
+        getLineY(i, lines.length, slot.height),
         BASE_FONT_SIZE,
         'middle quiet',
       );
@@ -43,6 +52,6 @@ export function createEmptySlot(item: KitItem, lines: readonly string[], slot: A
   });
 }
 
-function getLineY(index: number, count: number, { height }: Area): number {
+function getLineY(index: number, count: number, height: number): number {
   return height / 2 + (index - (count - 1) / 2) * LINE_HEIGHT;
 }
