@@ -55,6 +55,7 @@ export function Menu({ label, title, className = '', isOpen, onOpen, children }:
     <details
       ref={ref}
       className={`menu ${className}`}
+      aria-label={title}
       open={isOpen}
       onToggle={(event) => {
         if (event.currentTarget.open !== isOpen) onOpen(event.currentTarget.open);
