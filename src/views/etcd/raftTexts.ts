@@ -140,7 +140,8 @@ const en = {
   figure: {
     term: (term: number) => `term ${term}`,
     quorum: 'quorum',
-    quorumWith: (name: string) => `quorum with ${name}`,
+    needs: (count: number) => `needs ${count}`,
+    needsWith: (count: number, name: string) => `needs ${count} with ${name}`,
     votesFor: (name: string) => `Votes for ${name}`,
     disk: 'disk',
     emptyDisk: 'empty',
@@ -285,7 +286,8 @@ const ko: RaftTexts = {
   figure: {
     term: (term) => `임기 ${term}`,
     quorum: '쿼럼',
-    quorumWith: (name) => `${name} 포함 쿼럼`,
+    needs: (count) => `${count}개 필요`,
+    needsWith: (count, name) => `${name} 포함 시 ${count}개 필요`,
     votesFor: (name) => `${name}의 득표`,
     disk: '디스크',
     emptyDisk: '비어 있음',

@@ -55,7 +55,17 @@ export function arrangeRing(input: RingInput): RingArrangement {
   const count = countSlots(world, everShows);
   const isRoomy = isSparse(input) && count <= 3;
   const terminalHeight = everShows('voters') ? OPERATOR_HEIGHT : undefined;
-  const ring = measureRing({ ...input, bounds, count, everShows, isRoomy, terminalHeight });
+  const hasSideTerminals =
+    count === 3 && world.clients.length > 2 && !['details', 'copies', 'titled'].some(everShows);
+  const ring = measureRing({
+    ...input,
+    bounds,
+    count,
+    everShows,
+    isRoomy,
+    terminalHeight,
+    hasSideTerminals,
+  });
   const { geometry, axes, margin } = ring;
   const members = placeMembers(world, geometry.slots, show);
   const context = { ...input, ...geometry, members, everShows };
@@ -156,6 +166,7 @@ function getSizes(request: RingRequest) {
     hasUpperCaptionsBeside: !isUpright || isRoomy,
     isFirstCaptionBeside: !isUpright || isRoomy || request.terminalHeight !== undefined,
     hasLowerCaptionsBeside,
+    hasSideTerminals: isUpright && request.hasSideTerminals === true,
     headroom: fontSize * (isUpright ? (request.terminalHeight ?? stageHeadroom) : stageHeadroom),
     /** The lines of a caption for which the ring leaves room. */
     lines: isLesson ? 1 + countEntryRows(everShows, maxKeys) : stageLines,
@@ -180,6 +191,7 @@ function getRingArea({ width, height }: Area, sizes: Sizes): Area {
   let halfWidth = isUpright ? width / 2 - margin - offset : besideCaption;
   if (isUpright && hasLowerCaptionsBeside)
     halfWidth = Math.min(halfWidth, besideCaption / LOWER_PAIR_SHARE);
+  if (sizes.hasSideTerminals) halfWidth = Math.min(halfWidth, 0.62 * sizes.captionWidth);
   return area(width / 2 - halfWidth, top, 2 * halfWidth, height - top - bottom);
 }
 

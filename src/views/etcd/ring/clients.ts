@@ -21,12 +21,22 @@ const LINE_HEIGHT = 1.35;
 const PADDING = 1.5;
 const FILE_HEIGHT = 3.8;
 
+/** Terminals that would cover a member show only one line of their response. */
 export function layoutClients(context: RingContext, obstacles: readonly Area[]) {
+  const full = placeClients(context, obstacles, false);
+  const coversMember = full.terminals.some((terminal) =>
+    context.members.some((member) => areasOverlap(terminal, centerArea(member, 2 * context.reach))),
+  );
+  return coversMember ? placeClients(context, obstacles, true) : full;
+}
+
+function placeClients(context: RingContext, obstacles: readonly Area[], isCrowded: boolean) {
   const { show, fontSize, bounds, members, leases, everShows, isUpright } = context;
   const clients = listClients(context);
   const isBrief =
     !show.has('zones') &&
-    (everShows('copies') ||
+    (isCrowded ||
+      everShows('copies') ||
       context.world.clients.length > 2 ||
       (everShows('titled') && clients.length > 1));
   const isOperator = everShows('voters');
@@ -42,7 +52,8 @@ export function layoutClients(context: RingContext, obstacles: readonly Area[]) 
   const lessonLines = isUpright && everShows('empty') ? 3 : isLow ? 4 : 5;
   const lineCount = show.has('details') ? 3 : isBrief && !isOperator ? 2 : lessonLines;
   const taken = [...obstacles];
-  const wires: Area[] = [];
+  // A terminal on a wire between two members would seem to talk to both.
+  const wires = members.flatMap((member, i) => sampleLine(member, members.at(i - 1) ?? member));
   const terminals: Mark[] = [];
   const links: Mark[] = [];
   const files: Mark[] = [];
@@ -76,6 +87,7 @@ export function layoutClients(context: RingContext, obstacles: readonly Area[]) 
             anchor,
             taken,
             wires,
+            terminals.length === 0,
           );
     if (show.has('details') && taken.some((other) => areasOverlap(other, slot))) continue;
     if (context.areSeparated?.(getCenter(slot), anchor)) continue;
@@ -160,11 +172,13 @@ function findSlot(
   target: Point,
   taken: readonly Area[],
   wires: readonly Area[],
+  isFirst: boolean,
 ): Area {
   const { bounds, fontSize, size, center, show, areSeparated, isUpright, world } = context;
   const top = getTop(context);
-  // Several clients in an upright ring would otherwise stand too close for their messages.
-  const distanceWeight = isUpright && world.clients.length > 2 ? 3 : 1;
+  // In an upright ring, the first of several clients takes a corner. The others would otherwise
+  // stand too close for their messages.
+  const distanceWeight = isUpright && !isFirst && world.clients.length > 2 ? 3 : 1;
   const inset = show.has('details') ? 1.2 * fontSize : 0;
   const [left, right] = [bounds.x + inset, bounds.x + bounds.width - width - inset];
   const candidates = [area(right, top, width, height)];

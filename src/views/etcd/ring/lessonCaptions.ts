@@ -7,7 +7,6 @@ import { buildRect } from '../../../viz/kit/paths';
 import type { Mark } from '../../../viz/marks';
 import { measureText } from '../../../viz/text';
 import { formatFactDuration } from '../../../worker/lessons/narration';
-import { getMemberAppearance } from '../memberDescription';
 import {
   type CaptionArea,
   type CaptionStyle,
@@ -39,7 +38,7 @@ export function layoutLessonCaption(
     return isLog && i === 0 ? layoutLogEnd(member.id, cells, style) : layoutCells(cells, style);
   });
   const lines = [
-    layoutKnownRole(show, member, style),
+    layoutKnownRole(context, member, style),
     ...entries,
     show.has('disks') ? [layoutDisk(context, member)] : [],
   ];
@@ -51,26 +50,19 @@ export function layoutLessonCaption(
 }
 
 /** A lesson names only what it has introduced. One about copies has no followers yet. */
-function layoutKnownRole(
-  show: ReadonlySet<string>,
-  member: MemberView,
-  style: CaptionStyle,
-): Mark[] {
+function layoutKnownRole(context: RingContext, member: MemberView, style: CaptionStyle): Mark[] {
+  const { show } = context;
   const { id, status, term } = member;
   const isLearner = show.has('voters') && member.membership === 'learner' && status === 'running';
   const appearance = isLearner ? 'learner' : getShownAppearance(member, show);
   if (appearance === 'follower' && (show.has('copies') || member.membership === 'none')) return [];
-  return layoutRole({ id, status, term, appearance, hidesTerm: !showsTerm(member, show) }, style);
+  return layoutRole({ id, status, term, appearance, hidesTerm: !showsTerms(context) }, style);
 }
 
-function showsTerm(member: MemberView, show: ReadonlySet<string>): boolean {
-  const isRunning = member.status === 'running';
-  return (
-    (show.has('ownTerms') && isRunning) ||
-    (show.has('terms') && isRunning && member.lead !== null) ||
-    // Entries are compared with the leader's term.
-    (show.has('entries') && !show.has('disks') && getMemberAppearance(member) === 'leader')
-  );
+/** Terms mean nothing in a lesson about copies, or before the first election. */
+function showsTerms({ show, members }: RingContext): boolean {
+  if (show.has('terms') || show.has('ownTerms')) return true;
+  return !show.has('copies') && members.some(({ term }) => term > 0);
 }
 
 function describeEntry(

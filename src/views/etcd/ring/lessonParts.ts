@@ -1,37 +1,43 @@
 /** What a lesson's layers add to the ring: clients, votes, voters, zones, a lease, a snapshot and rules. */
 
-import { areasOverlap, containsArea } from '../../../viz/geometry';
+import { pairs } from 'd3-array';
 import { createStoredObjectMark } from '../../../viz/kit/storedObject';
 import { assignLayer, type Mark } from '../../../viz/marks';
 import { centerArea } from '../../hosts/ringGeometry';
 import type { RingArrangement } from './arrangeRing';
-import { layoutClients } from './clients';
+import { layoutClients, sampleLine } from './clients';
+import { countsOverWires, layoutCounts } from './counts';
+import { createFreeSpace, listWireAreas } from './freeSpace';
 import { layoutLease } from './lease';
-import { layoutMajority, layoutRules, layoutVoters, layoutVotes } from './quorum';
+import { listCutLines } from './partition';
+import { layoutRules, layoutVoters, layoutVotes } from './quorum';
 import type { RingContext, RingCore, RingParts } from './ringContext';
 import { layoutZoneAreas, layoutZoneNames } from './zones';
 
 export function layoutLessonParts(
-  { context, captionAreas }: RingArrangement,
-  { discs, handles, captions, borderName }: RingCore,
+  { context, axes, captionAreas }: RingArrangement,
+  { discs, handles, captions, borders, borderName }: RingCore,
 ): RingParts {
-  const { show, bounds } = context;
+  const { show, bounds, slots, center, reach, fontSize } = context;
   const votes = show.has('votes') ? layoutVotes(context, captionAreas[0]) : [];
   const rules = layoutRules(context);
-  const reserved = [...discs, ...captionAreas];
-  const clients = layoutClients(context, [...reserved, ...votes, ...rules]);
-  const counts = show.has('majority') ? layoutMajority(context, reserved, clients.terminals) : [];
-  const taken = [
-    ...discs,
-    ...handles,
-    ...captions,
-    ...votes,
-    ...rules,
-    ...counts,
-    ...clients.terminals,
-  ];
+  const clients = layoutClients(context, [...discs, ...captionAreas, ...votes, ...rules]);
+  const drawn = [...discs, ...handles, ...captions, ...votes, ...rules, ...clients.terminals];
+  const space = createFreeSpace(bounds, [...drawn]);
+  const placedBorderName = space.placeFirst(borderName);
+  const cuts = listCutLines(borders, fontSize).flatMap((line) => pairs(line, sampleLine).flat());
+  space.taken.push(
+    ...slots.map((slot) => centerArea(slot, 2 * reach)),
+    ...cuts,
+    ...(countsOverWires(context, borders) ? [] : listWireAreas(slots, center, axes)),
+    ...clients.linkAreas,
+    ...clients.files,
+  );
+  const hasCounts = show.has('majority') || show.has('voters');
+  const counts = hasCounts ? layoutCounts(context, borders, space) : [];
+  const taken = [...drawn, ...counts, ...clients.files];
   const hasZones = show.has('zones');
-  const zoneNames = hasZones ? layoutZoneNames(context, [...taken, ...clients.files]) : [];
+  const zoneNames = hasZones ? layoutZoneNames(context, taken) : [];
   return {
     background: [
       ...assignLayer('zones', hasZones ? layoutZoneAreas(context) : []),
@@ -40,15 +46,14 @@ export function layoutLessonParts(
     wires: clients.links,
     foreground: [
       ...assignLayer('leases', layoutLease(context, clients.linkAreas)),
-      ...assignLayer('majority', [...counts, ...rules]),
+      ...assignLayer(show.has('voters') ? 'voters' : 'majority', counts),
+      ...assignLayer('majority', rules),
       ...assignLayer('votes', votes),
       ...assignLayer('zones', zoneNames),
       ...assignLayer('clients', clients.terminals),
       ...clients.files,
       ...(show.has('snapshot') ? layoutSnapshot(context) : []),
-      ...borderName.filter(
-        (name) => containsArea(bounds, name) && !taken.some((other) => areasOverlap(other, name)),
-      ),
+      ...placedBorderName,
     ],
     ends: clients.terminals,
     counts,

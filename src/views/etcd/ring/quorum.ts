@@ -1,74 +1,16 @@
-/** The layers that count: majorities, votes, voting members, and the rules that a lesson switches. */
+/** The layers for votes, voting members, and the rules that a lesson switches. */
 
-import { getQuorumSize } from '../../../sim/base/network/quorumSize';
-import { type Area, area, areasOverlap, type Point } from '../../../viz/geometry';
+import { area } from '../../../viz/geometry';
 import { createStageMark } from '../../../viz/kit/component';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createLinkMark } from '../../../viz/kit/link';
 import { createMemberMark } from '../../../viz/kit/member';
-import { createTagMark, measureTag, type TagItem } from '../../../viz/kit/tag';
+import { createTagMark } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
-import { placeLabel } from '../../../viz/placeLabel';
-import { centerArea, getPointBetween } from '../../hosts/ringGeometry';
-import { getBestReach } from '../raftWorld';
+import { centerArea } from '../../hosts/ringGeometry';
 import type { CaptionArea } from './captionLines';
 import { createRegionMark, getRegionRadius } from './links';
-import type { RingContext } from './ringContext';
-
-function createCenteredTag(tag: TagItem, at: Point, fontSize: number): Mark {
-  const { width, height } = measureTag(tag, fontSize);
-  return createTagMark(tag, centerArea(at, width, height), fontSize);
-}
-
-/** The quorum in the center, or during a partition the running voters on each side. */
-export function layoutMajority(
-  context: RingContext,
-  reserved: readonly Area[],
-  terminals: readonly Area[],
-): Mark[] {
-  const { world, members, center, texts, fontSize, bounds } = context;
-  const { total, needed } = world.quorum;
-  const sides = world.network?.sides ?? [];
-  if (sides.length < 2) {
-    const reach = getBestReach(
-      world,
-      members.map(({ name }) => name),
-    );
-    const isLost = !reach.isMajority;
-    const count = texts.countOfTotal(isLost ? reach.count : needed, total);
-    return [isLost ? texts.noQuorum : texts.figure.quorum, count].map((text, i) =>
-      createCenteredTag(
-        { id: `quorum ${i}`, text, tone: isLost ? 'fail' : 'etcd' },
-        { x: center.x, y: center.y + (i - 0.5) * 1.67 * fontSize },
-        fontSize,
-      ),
-    );
-  }
-  return sides.flatMap(({ letter, members: names }) => {
-    const { count } = getBestReach(world, names);
-    const text = texts.countOfTotal(count, total);
-    const tag: TagItem = { id: `count ${letter}`, text, tone: 'muted', isSolid: true };
-    const [first, second] = members.filter(({ name }) => names.includes(name));
-    if (first === undefined) return [];
-    const tagSize = measureTag(tag, fontSize);
-    const obstacles = [...reserved, ...terminals];
-    // The tag goes on the side's first link, or else beside its first member.
-    const middle =
-      second && members.indexOf(second) === members.indexOf(first) + 1
-        ? getPointBetween(first, second, 0.5)
-        : null;
-    const onLink = middle && centerArea(middle, tagSize.width, tagSize.height);
-    const place =
-      onLink && !obstacles.some((other) => areasOverlap(other, onLink))
-        ? onLink
-        : placeLabel(
-            { ...tagSize, anchor: centerArea(first, 2 * context.reach), gap: 2 },
-            obstacles,
-            bounds,
-          );
-    return place === null ? [] : [createTagMark(tag, place, fontSize)];
-  });
-}
+import { getNewcomerName, type RingContext } from './ringContext';
 
 /** One slot for each vote, in an upper corner. Rival candidates get a corner each. */
 export function layoutVotes(context: RingContext, firstCaption: CaptionArea | undefined): Mark[] {
@@ -143,37 +85,19 @@ export function layoutVotes(context: RingContext, firstCaption: CaptionArea | un
   });
 }
 
-/** An outline around the voting members, their quorum, and the host that is about to join. */
+/** An outline around the voting members, and the host that is about to join. */
 export function layoutVoters(context: RingContext): Mark[] {
-  const { members, slots, show, texts, size, fontSize, bounds } = context;
+  const { members, slots, show, size, fontSize } = context;
   const radius = getRegionRadius(context);
   const voters = members.filter(({ membership }) => membership === 'voter');
-  const name = `e${slots.length}`;
+  const name = getNewcomerName(context);
   const newcomer = slots.at(-1) ?? context.center;
   const isSupposed = show.has('supposed');
-  const total = voters.length + Number(isSupposed);
-  const count = texts.countOfTotal(getQuorumSize(total), total);
-  const lines = [isSupposed ? texts.figure.quorumWith(name) : texts.figure.quorum, count];
   const marks = [
     ...(isSupposed
       ? [createRegionMark({ id: 'supposed' }, [...voters, newcomer], radius, 'muted')]
       : []),
     ...(voters.length > 0 ? [createRegionMark({ id: 'voters' }, voters, radius, 'etcd')] : []),
-    ...lines.map((text, i) =>
-      createLabelMark(
-        {
-          id: `voters ${i}`,
-          text,
-          style: i === 0 ? 'right tone' : 'right tone strong',
-          tone: 'etcd',
-        },
-        {
-          x: bounds.x + bounds.width,
-          y: bounds.y + 0.97 * bounds.height - (2.1 - 1.4 * i) * fontSize,
-        },
-        fontSize,
-      ),
-    ),
   ];
   if (!show.has('newcomer') || members.length >= slots.length) return marks;
   const item = { id: 'newcomer', name, role: 'learner', tone: 'muted' } as const;

@@ -67,6 +67,8 @@ export interface RingRequest
   readonly everShows: (layer: string) => boolean;
   /** The ring has few members and no settings, so its members can be larger. */
   readonly isRoomy?: boolean;
+  /** The upper corners cannot hold all terminals, so an upright ring leaves room at its sides. */
+  readonly hasSideTerminals?: boolean;
   /**
    * The room for a terminal above an upright ring, in font sizes. The first member's caption is then
    * beside it, and the others are below their members.
@@ -122,6 +124,11 @@ export function isSparse(input: Pick<RingInput, 'users' | 'isPlain' | 'apiServer
 
 export function countSlots({ members }: RaftWorld, everShows: RingContext['everShows']): number {
   return Math.max(members.length, everShows('voters') ? MEMBERSHIP_SLOTS : 1);
+}
+
+/** The member that will join in a membership lesson. */
+export function getNewcomerName({ slots }: RingGeometry): string {
+  return `e${slots.length}`;
 }
 
 /** The most rows of entries, with the disk, that a member has in any step. */

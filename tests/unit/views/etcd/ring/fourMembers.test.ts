@@ -70,7 +70,7 @@ describe.each([
   test('each count names its side', () => {
     const { marks } = rings[MOMENTS.length - 1];
     const read = (first: string) =>
-      list(marks, new RegExp(`^(side of|count) ${first}`))
+      list(marks, new RegExp(`^(note of|count) ${first}`))
         .map(getText)
         .join(' ');
     expect(read('e1')).toMatch(/e1, e2, e4:? 2 of 4/);

@@ -6,8 +6,9 @@ import { parseScenario } from '../../../../../src/scenario/read/yaml';
 import { loadQueryHandlersForCluster } from '../../../../../src/sim/cluster/assembly/registry';
 import { raftTexts } from '../../../../../src/views/etcd/raftTexts';
 import { readRaftWorld } from '../../../../../src/views/etcd/raftWorld';
+import { sampleLine } from '../../../../../src/views/etcd/ring/clients';
 import { layoutRing } from '../../../../../src/views/etcd/ring/layoutEtcdRing';
-import { getFigureBounds } from '../../../../../src/viz/figureStage';
+import { fitStage, getFigureBounds } from '../../../../../src/viz/figureStage';
 import { area, areasOverlap, containsArea, getCenter } from '../../../../../src/viz/geometry';
 import type { Mark } from '../../../../../src/viz/marks';
 import { buildScene } from '../../../../../src/worker/lessons/scene';
@@ -26,6 +27,9 @@ const createStage = (width: number, height: number, isProjector = false) => ({
 });
 const DESKTOP = createStage(1_350, 610);
 const PHONE = createStage(370, 342);
+/** On a phone, the summary leaves the picture 240 px; see summary.css. */
+const { stage: summarySize } = fitStage({ width: 370, height: 240 });
+const PHONE_SUMMARY = createStage(summarySize.width, summarySize.height);
 const layoutBesidePanel = (width: number) =>
   layoutSummary({ width, height: 480 }, { figure: 'ring', lesson: [] });
 
@@ -102,6 +106,15 @@ function getEntries(id: string, step: number, stage = DESKTOP): string[] {
   );
 }
 
+/** The geometry checker compares bodies, and a cylinder has none. */
+function findCoveredMembers(marks: readonly Mark[]): string[] {
+  return pick(marks, CLIENTS).flatMap((client) =>
+    pick(marks, /^etcd\/\w+$/)
+      .filter((member) => areasOverlap(client, member))
+      .map(({ key }) => `${client.key} covers ${key}`),
+  );
+}
+
 const MOST_CROWDED = ['minority-leader', 'own-term', 'split'];
 
 testCases(LESSONS, ({ id }) => MOST_CROWDED.includes(id))(
@@ -110,13 +123,20 @@ testCases(LESSONS, ({ id }) => MOST_CROWDED.includes(id))(
     const stages = [DESKTOP, PHONE, createStage(1_180, 350), createStage(992, 440, true)];
     const faults = lesson.flatMap((_, i) => {
       const layout = openCommandStep(id, i + 1);
-      return stages.flatMap((stage) =>
-        (['en', 'ko'] as const).flatMap((lang) =>
-          findMarkProblems({ ...stage.bounds, marks: layout(stage, lang) }).map(
+      const hasCount = lesson[i].scene?.show.some((layer) => /^(majority|voters)$/.test(layer));
+      return [...stages, ...(i === lesson.length - 1 ? [PHONE_SUMMARY] : [])].flatMap((stage) =>
+        (['en', 'ko'] as const).flatMap((lang) => {
+          const marks = layout(stage, lang);
+          const wanted = hasCount ? 1 + pick(marks, /^border$/).length : 0;
+          return [
+            ...findMarkProblems({ ...stage.bounds, marks }),
+            ...findCoveredMembers(marks),
+            ...(pick(marks, /^count /).length < wanted ? ['a count is missing'] : []),
+          ].map(
             (fault) =>
               `step ${i + 1}, ${stage.bounds.width}x${stage.bounds.height}, ${lang}: ${fault}`,
-          ),
-        ),
+          );
+        }),
       );
     });
     expect(faults).toEqual([]);
@@ -218,7 +238,7 @@ describe('clients', () => {
 test('a partition cuts the links between its sides, and messages end at its border', () => {
   const marks = openCommandStep('minority-leader', 4)();
   expect(marks.filter(({ data }) => data?.state === 'cut')).toHaveLength(6);
-  expect(pick(marks, /^count /).map(getText)).toEqual(['2 of 5', '3 of 5']);
+  expect(pick(marks, /^count /).map(getText)).toEqual(['2 of 5: no quorum', '3 of 5: quorum']);
   const dropped = marks.filter(({ className }) => className.includes('dropped')).map(getCenter);
   expect(dropped.length).toBeGreaterThanOrEqual(3);
   const border = marks.find(({ key }) => key === 'border') ?? expect.fail('there is no border');
@@ -282,17 +302,15 @@ test('a slow disk fills while it writes, and holds only finished writes', () => 
 });
 
 test.each([
-  [2, 'quorum 2 of 3', 3],
-  [4, 'quorum with e4 3 of 4', 3],
-  [6, 'quorum 2 of 2', 2],
-  [9, 'quorum 2 of 3', 3],
+  [2, '2 of 3: quorum, needs 2', 3],
+  [4, '2 of 4: no quorum, needs 3 with e4', 3],
+  [6, '2 of 2: quorum, needs 2', 2],
+  [9, '3 of 3: quorum, needs 2', 3],
 ])('in step %i of a replacement the outline surrounds the voters: %s', (step, text, corners) => {
   const marks = openCommandStep('replace-member', step)();
-  expect(
-    pick(marks, /^voters \d/)
-      .map(getText)
-      .join(' '),
-  ).toBe(text);
+  expect([...pick(marks, /^count /), ...pick(marks, /^note of /)].map(getText).join(', ')).toBe(
+    text,
+  );
   expect(pick(marks, /^voters$/)[0]?.parts?.[0]?.path.match(/[ML]/g)).toHaveLength(corners);
 });
 
@@ -348,4 +366,20 @@ test('no message covers a client on a phone', () => {
   expect(messages.map(getText)).toEqual(['get x', 'get x']);
   for (const client of pick(marks, CLIENTS))
     expect(messages.filter((message) => areasOverlap(message, client))).toEqual([]);
+});
+
+test.each([
+  ['log-replication', 6, 3],
+  ['minority-leader', 8, 5],
+])('every member has its term on a phone: %s, step %i', (id, step, count) => {
+  expect(getTexts(id, step, /^etcd\/e\d term$/, PHONE)).toHaveLength(count);
+});
+
+test('no client stands on a wire between two members on a phone', () => {
+  const marks = openCommandStep('quorum-loss', 6)(PHONE);
+  const [first, ...others] = pick(marks, /^etcd\/e\d$/).map(getCenter);
+  const wires = others.flatMap((other) => sampleLine(first, other));
+  const clients = pick(marks, CLIENTS);
+  expect(clients).toHaveLength(3);
+  expect(clients.filter((client) => wires.some((wire) => areasOverlap(wire, client)))).toEqual([]);
 });

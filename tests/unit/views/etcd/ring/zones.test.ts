@@ -29,10 +29,10 @@ test('the zones count stopped members toward the quorum, which a failure reveals
       .marks.filter(({ key }) => keys.test(key))
       .map(getText);
   }
-  expect(read(0, /^(quorum|zone.* name)/)).toEqual(['zone a', 'zone b', 'zone c']);
-  expect(read(Infinity, /^(quorum|zone.* name)/)).toEqual([
-    'no quorum',
-    '2 of 4',
+  expect(read(0, /^(count|note|zone.* name)/)).toEqual(['zone a', 'zone b', 'zone c']);
+  expect(read(Infinity, /^(count|note|zone.* name)/)).toEqual([
+    'needs 3',
+    '2 of 4: no quorum',
     'zone a down',
     'zone b',
     'zone c',
