@@ -96,7 +96,7 @@ lesson:
     stop: { moment: third-beat, plus: -4ms }
     from: { moment: beat, plus: -20ms }
     show: [members, timers, statechart]
-    shows: members
+    shows: messages
     fly: [{ type: Heartbeat }]
     facts: { id: { memberOf: elected } }
     clauses:

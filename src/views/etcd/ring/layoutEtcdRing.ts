@@ -93,7 +93,7 @@ export function layoutRing(input: RingInput) {
       ...layoutWireHandles(ring, (link) => input.isChoosingWire || link === input.selection),
     ]),
     ...parts.foreground,
-    ...messages.tags,
+    ...assignLayer('messages', messages.tags),
   ];
   const { x, y } = input.bounds;
   // Unmoved marks keep their identity, by which the drawing skips them.
