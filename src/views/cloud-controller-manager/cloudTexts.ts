@@ -73,7 +73,9 @@ const en = {
     'InstanceMetadata ok': 'zone, type, address',
   } as Readonly<Record<string, string>>,
   /** Translations of the simulated provider's errors, by their message. */
-  errors: {} as Readonly<Record<string, string>>,
+  errors: { 'the provider is unavailable': 'the provider is unavailable' } as Readonly<
+    Record<string, string>
+  >,
   calls: {
     InstanceExists: 'Does this machine exist? Only nodes that are not ready are checked.',
     InstanceShutdown: 'Is the machine switched off?',

@@ -10,7 +10,7 @@ import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { useTranslate } from '../../../hooks/useTexts';
 import { changeView } from '../../../store/store';
 
-const TEXTS = {
+export const barTexts = {
   en: { playback: 'Playback', menu: 'Other controls' },
   ko: { playback: '재생', menu: '다른 버튼' },
 };
@@ -50,7 +50,7 @@ interface BarProps {
 
 export function Bar(props: BarProps): ReactElement {
   const { isShort, buttons, track, speed, tools, hasShare, menu, menuGroups, end } = props;
-  const texts = TEXTS[useOrreryState(({ view }) => view.lang)];
+  const texts = barTexts[useOrreryState(({ view }) => view.lang)];
   const share = hasShare && <ShareButton />;
   const hasMenu = Boolean(menu || menuGroups || (isShort && (share || speed)));
   return (
