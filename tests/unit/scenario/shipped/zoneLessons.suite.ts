@@ -164,10 +164,10 @@ test.each([
 ])('in %s, step %i, each pod has its cross inside it, also on a phone', (id, number) => {
   for (const size of [DESKTOP, { ...DESKTOP, width: 358, height: 320 }]) {
     const marks = createStepLayout(id, number)(size);
-    // A replica without power has no cross.
+    // A replica without power has no cross, and neither has a pod that is only a cell.
     const pods = marks.filter(
-      ({ className, target }) =>
-        className.includes('kit-pod') && !target?.entity.startsWith('dark-'),
+      ({ className, target, texts }) =>
+        className.includes('kit-pod') && texts && !target?.entity.startsWith('dark-'),
     );
     const crosses = marks.filter(({ key }) => key.startsWith('delete/'));
     expect(crosses.length).toBeGreaterThan(2);
