@@ -34,7 +34,7 @@ export type RoundHandleKind = keyof typeof ROUND_HANDLES;
 
 /** Lengths at the base font size. */
 export const HANDLE_RADIUS = 11;
-const DELETE_RADIUS = 8;
+export const DELETE_RADIUS = 8;
 const BUTTON_HEIGHT = 30;
 const BUTTON_PADDING = 10;
 const ICON_SPACE = 19;

@@ -7,6 +7,7 @@ import { splitPodName } from '../../../explain/podNames';
 import type { PicturePod } from '../../../scenario/levels/roles/scheduler';
 import type { Area, Point } from '../../../viz/geometry';
 import { getPodState, getWorkloadTone } from '../../../viz/kit/describePods';
+import { DELETE_RADIUS } from '../../../viz/kit/handle';
 import { createIcon } from '../../../viz/kit/icons';
 import { createKitMark } from '../../../viz/kit/kitMark';
 import { buildHatch } from '../../../viz/kit/paths';
@@ -186,7 +187,8 @@ export function createPodBlockMark(pod: PodBlock, bounds: Area): Mark {
 }
 
 /** A pod's delete button is at the end of the line with its name. A narrow pod has none. */
-export function findDeleteCenter({ x, y, width, texts }: Mark): Point | undefined {
+export function findDeleteCenter({ x, y, width, height, texts }: Mark): Point | undefined {
   if (width < MIN_WIDTH_FOR_HANDLE) return undefined;
-  return { x: x + width - DELETE_INSET, y: y + (texts?.[0]?.y ?? 0) };
+  const highest = Math.min(DELETE_RADIUS, height / 2);
+  return { x: x + width - DELETE_INSET, y: y + Math.max(highest, texts?.[0]?.y ?? 0) };
 }
