@@ -69,7 +69,7 @@ for (const link of ['first-election?t=3s', 'feasible?step=4'])
 
 test('in a zoomed window, a lesson and the playground have their statecharts', async ({ page }) => {
   await page.setViewportSize({ width: 720, height: 400 });
-  await open(page, '#/s/feasible?ed=5974acfc&s=two-nodes-pass&lang=en');
+  await open(page, '#/s/feasible?ed=9fcfdeee&s=two-nodes-pass&lang=en');
   await button(page, 'Statechart').click();
   await expect(page.locator('.folded-chart')).toBeInViewport({ ratio: 0.99 });
   await open(page, '#/s/playground?lang=en');
