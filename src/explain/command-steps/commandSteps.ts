@@ -1,4 +1,4 @@
-/** The `steps` query: what a command or action does. See docs/steps.md. */
+/** The `steps` query: what a command or action does. See docs/why.md. */
 
 import { readStatus } from '../../diagnosis/clusterStatus';
 import type { LocalizedText } from '../../i18n/text';

@@ -1,4 +1,4 @@
-/** The file that carries the progress in lessons and labs between browsers. See docs/progress-files.md for its format. */
+/** The file that carries the progress in lessons and labs between browsers. See docs/students.md for its format. */
 
 import type { LocalizedText } from '../../../i18n/text';
 import { findFirstUnreadStep } from '../../../scenario/editions/carryOver';
