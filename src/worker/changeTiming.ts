@@ -3,6 +3,11 @@
  * stored, although the scheduler has already chosen its node. A change that is made in that gap is
  * moved just early enough for the scheduler to see it. That time is found by simulating a few
  * candidates.
+ *
+ * The latest candidate wins at which the scheduling cycle sees the change, the pod is the same, and
+ * every pod that is drawn on a node stays there. The action is stored with that time, so a link
+ * never moves it. An action happens now if it names the waiting pod, would pass an earlier action,
+ * changes nothing that the scheduler reads, or is made in a lab or level.
  */
 
 import type { History } from '../player/history';

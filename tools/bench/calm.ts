@@ -1,4 +1,10 @@
-/** Measures the home page while nobody touches it, in this build and that of another checkout. */
+/**
+ * Measures the home page while nobody touches it, in this build and that of another checkout.
+ *
+ * The cores are the CPU time of all of Chromium's processes, without a GPU or the service worker.
+ * More than half of it is compositing in software. Frames are counted afterwards, because watching
+ * costs time itself.
+ */
 
 import { join } from 'node:path';
 import type { Browser, Page } from '@playwright/test';

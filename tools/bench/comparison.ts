@@ -1,4 +1,9 @@
-/** Measures Compare on the home page, against opening a component and against a single run. */
+/**
+ * Measures Compare on the home page, against opening a component and against a single run.
+ *
+ * The aims are twice the time of opening a component, and twice the CPU time of a single run's
+ * frame.
+ */
 
 import { readFileSync } from 'node:fs';
 import { setFlagsFromString } from 'node:v8';

@@ -1,4 +1,10 @@
-/** Counts events, API writes and work by cause: for a pod's start, a rollout and a cluster at rest. */
+/**
+ * Counts events, API writes and work by cause: for a pod's start, a rollout and a cluster at rest.
+ *
+ * For comparison, a real control plane makes 12 writes for a pod's start and 9.8 for a pod that a
+ * rollout replaces, without the kubelet's. Those figures are from one audit log of Kubernetes
+ * 1.34.3, with a script in place of the kubelet. Orrery makes 14 and 6.3.
+ */
 
 import { groups, sum } from 'd3-array';
 import { compileRun } from '../../src/scenario/run/compile';

@@ -1,4 +1,8 @@
-/** Measures the CPU time of the shop's failure table against that of its 42 cells as separate runs. */
+/**
+ * Measures the CPU time of the shop's failure table against that of its 42 cells as separate runs.
+ *
+ * Most of the time goes to the lost node's row, which waits six simulated minutes.
+ */
 
 import { readFileSync } from 'node:fs';
 import { listCellActions } from '../../src/diagnosis/failures/cellActions';

@@ -1,4 +1,10 @@
-/** Compares an idle minute, and the failure table's row that waits six of them, with a baseline. */
+/**
+ * Compares an idle minute, and the failure table's row that waits six of them, with a baseline.
+ *
+ * Both sides take turns in one process, and the result is the median ratio of their CPU times. In
+ * the shop, the users' requests are about a quarter of the simulation's work. The rest is mostly
+ * Raft's heartbeats and the renewals of Leases, and no single function stands out in a profile.
+ */
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

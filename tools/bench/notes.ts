@@ -1,4 +1,10 @@
-/** Benchmark of the notes: their first picture, and what using every figure costs. */
+/**
+ * Benchmark of the notes: their first picture, and what using every figure costs.
+ *
+ * It plays the figures in order, and then the map. Their code stays once it has loaded, and takes
+ * most of the heap. The idle cores are measured soon after the last figure, while V8 still collects
+ * garbage.
+ */
 
 import { readFileSync } from 'node:fs';
 import type { Browser, CDPSession, Page } from '@playwright/test';

@@ -1,4 +1,9 @@
-/** Hashes what each part of the build depends on, so that an unchanged part is not made again. */
+/**
+ * Hashes what each part of the build depends on, so that an unchanged part is not made again.
+ *
+ * The bundle must name precomputed files that do not exist yet, so their names are these hashes
+ * too.
+ */
 
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync } from 'node:fs';

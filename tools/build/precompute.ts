@@ -1,6 +1,10 @@
 /**
  * Adds head starts, stored starts and static pages to the bundled site in a folder. The site plays
  * without them. Threads share the work, and a result that is in the cache is only copied.
+ *
+ * Previews are drawn with the lesson's own figure, so no picture is implemented twice. Playing
+ * every run to its end would double the build time, so `npm run regenerate` records the values that
+ * lessons quote in `lessonFacts/`.
  */
 
 import { once } from 'node:events';

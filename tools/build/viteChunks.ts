@@ -5,7 +5,8 @@ import { normalizePath, type Plugin, type Rolldown } from 'vite';
  * Groups modules into chunks. Dynamic imports decide what is fetched when, but by default the
  * bundler emits a file for every combination of importers, and a lesson then waits for dozens of
  * tiny ones. A group puts its modules, and their static imports that no earlier group has, into one
- * file. `npm run size` shows the effect.
+ * file. `npm run size` shows the effect. A page can thereby come to fetch code that it never runs,
+ * which tests/e2e/loadedCode.spec.ts checks for.
  */
 interface ChunkGroup {
   readonly name: string;

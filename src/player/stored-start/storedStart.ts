@@ -1,7 +1,7 @@
 /**
  * A stored start is the first seconds of a cluster's simulation, computed at build time so that the
  * browser can continue from there instead of computing them. This file decides whether a run (a
- * scenario, a seed and the user's actions) can use a stored start. See docs/design/player.md.
+ * scenario, a seed and the user's actions) can use a stored start. See ../README.md.
  */
 
 import type { RunInput } from '../../scenario/format/types';

@@ -3,6 +3,10 @@
  * docs/following.md is its reference. Only links are sent, and each phone computes the run itself.
  * A room is named after the key that signs its state, so anyone with the address can listen and
  * vote but cannot present.
+ *
+ * Devices share state, not commands, so a late joiner needs only the last message. The signatures
+ * come from `@noble/curves`, because a laptop serves a class over plain http, where browsers offer
+ * no Web Crypto.
  */
 
 import { ed25519 } from '@noble/curves/ed25519.js';

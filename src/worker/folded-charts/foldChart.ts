@@ -1,6 +1,8 @@
 /**
  * Simplifies (folds) an XState statechart for display beside a diagram: states with the same first
  * tag merge into one state. A `Firing` is one occasion on which a transition was taken.
+ *
+ * A transition within one folded state has no arrow.
  */
 
 import { getChartShape } from '../../sim/base/kernel/chartShape';

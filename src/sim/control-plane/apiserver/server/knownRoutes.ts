@@ -1,6 +1,8 @@
 /**
  * Components write to the same paths again and again. The stages before decoding do not read the
  * body, so their decisions are reused while the user and the server's configuration stay the same.
+ *
+ * If one of those stages comes to read more state, add that state to the checks in this file.
  */
 
 import { isSameJson } from '../../../base/kernel/json';
