@@ -1,4 +1,9 @@
-/** A view of the page's store in which one side of a comparison is the only run. */
+/**
+ * A view of the page's store in which one side of a comparison is the only run.
+ *
+ * Each picture of a comparison gets such a store, so a new panel or figure can be compared without
+ * code for it.
+ */
 
 import type { ComparedSide, ComparisonSpec } from '../worker/protocol/comparisonQueries';
 import { NO_CAPTIONS } from './captions';

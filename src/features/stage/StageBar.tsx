@@ -1,6 +1,9 @@
 /**
  * Fills the bar for a run: its story's marks, Change and Break, Undo, and the user's latest command.
  * The timeline opens above it.
+ *
+ * With tries, Change and Break get buttons only after one has been opened from the menu, so the
+ * home page loads no action definitions before a touch.
  */
 
 import './stageBar.css';

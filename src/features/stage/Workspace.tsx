@@ -1,4 +1,8 @@
-/** The frame of every run and lab: the sentence, the picture, the bar and the dock. */
+/**
+ * The frame of every run and lab: the sentence, the picture, the bar and the dock.
+ *
+ * The dock has one place in the DOM, and CSS alone moves it, so a resize keeps a half-typed line.
+ */
 
 import '../../styles/actions.css';
 import '../session/notices/notices.css';

@@ -2,6 +2,10 @@
  * Keeps a picture of the cluster on screen during a replay, that is, while a run is simulated again
  * from its saved actions. It shows the picture cached before a reload if there is one, and
  * otherwise the latest state computed so far.
+ *
+ * A reload stores no world. The transcript, the steps and the timeline read a run's events, and
+ * loading those would take about half as long as computing them. A typed line waits for the end of
+ * a replay. If the replay is stopped early, the line is refused, because it would change the past.
  */
 
 import type { Orrery } from '../../hooks/useOrrery';

@@ -1,6 +1,8 @@
 /**
  * Layout of the latency chart: requests that finished before the cursor, and those still waiting at
  * it.
+ *
+ * Unanswered requests are known only from each client's latest 16.
  */
 
 import { bisectRight, max, median, range } from 'd3-array';

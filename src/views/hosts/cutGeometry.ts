@@ -1,4 +1,11 @@
-/** Which hosts a stroke separates, the actions for that, and the preview. */
+/**
+ * Which hosts a stroke separates, the actions for that, and the preview.
+ *
+ * A line across a link separates the hosts on its two sides, and a loop those inside it. Hosts that
+ * are not drawn stay with the larger side. Side A is the side with the first member, so dragging,
+ * taps and keys produce the same `partition` action. A one-way partition is one `cut` action per
+ * link, all at the same moment.
+ */
 
 import { pairs, sum } from 'd3-array';
 import type { Action } from '../../actions/registry';

@@ -1,6 +1,8 @@
 /**
  * Lays out the heartbeats figure as rows on one linear time axis, so a wait six times as long is
  * six times as wide.
+ *
+ * A pod's "replacement" is its owner's next pod. Kubernetes has no such link.
  */
 
 import type {

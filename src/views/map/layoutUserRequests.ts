@@ -2,6 +2,8 @@
  * Draws the application users' latest requests on the cluster map, as dots that move through the
  * Service along a path (lane) to a pod. A label gives the users' verdict. The motion is slowed down
  * to be seen: the simulated requests are much faster.
+ *
+ * A served request's dot is dropped once its pod stops serving.
  */
 
 import { getRoutePosition, type Point } from '../../viz/geometry';

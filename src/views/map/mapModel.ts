@@ -1,4 +1,10 @@
-/** What the map shows at one instant. It is plain JSON and has no language, size or position. */
+/**
+ * What the map shows at one instant. It is plain JSON and has no language, size or position.
+ *
+ * Pod states, `NotReady` and taints are what etcd holds, while kubelets, static pods and cuts are
+ * what is really so. A card shows the leading replica. Healthy CoreDNS and kube-proxy pods are
+ * omitted.
+ */
 
 import type { Symptom } from '../../explain/why/types';
 import type { QuorumView } from '../../sim/control-plane/etcd/viewTypes';

@@ -1,6 +1,8 @@
 /**
  * Lays out up to four metric charts on a shared time axis. Vertical lines mark the commands that
  * were run and the current time (the cursor). A second run can be shown as dashed lines.
+ *
+ * Several processes or pods share one line: their sum, mean or maximum.
  */
 
 import { scaleLinear } from 'd3-scale';

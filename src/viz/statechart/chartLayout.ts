@@ -1,4 +1,10 @@
-/** Lays out a statechart with ELK, trying several configurations and keeping the best fit. */
+/**
+ * Lays out a statechart with ELK, trying several configurations and keeping the best fit.
+ *
+ * ELK gives straighter and lower charts than dagre, with less code here. It is large, so it loads
+ * only with the first chart, in a worker. Its license is EPL 2.0, so it ships unchanged as a
+ * separate file.
+ */
 
 import type { ElkExtendedEdge, ElkNode, LayoutOptions } from 'elkjs/lib/elk-api';
 import type { ChartView } from '../../sim/kube/contract/contract';

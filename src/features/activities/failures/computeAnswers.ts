@@ -1,4 +1,10 @@
-/** Computes the cells of a link to the failure table, without showing them. */
+/**
+ * Computes the cells of a link to the failure table, without showing them.
+ *
+ * An assignment's quiz keeps each cell's result and reason, so grading needs no run. Search and
+ * Review instead read the shop's cells from src/content/failureAnswers.json, which
+ * failureTable.test.ts records.
+ */
 
 import {
   type Cell,

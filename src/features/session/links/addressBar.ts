@@ -1,6 +1,9 @@
 /**
  * Keeps the URL and the page in sync. Every hash change is opened. The URL is written shortly after
  * the run is paused, and during playback only for the user's actions.
+ *
+ * In an untouched scenario with tries, time alone never changes the URL. A finished lesson step and
+ * a new seed are history entries of their own, so Back returns to them.
  */
 
 import { lazyImport } from '../../../hooks/lazyModule';

@@ -1,6 +1,9 @@
 /**
  * Packs the built files into one HTML document that needs no server. The file loader script unpacks
  * it.
+ *
+ * The classroom file is not a separate build, so it runs the tested code. A reference that the
+ * packer cannot follow fails the build.
  */
 
 import { escapeHtml } from '../../../viz/escapeHtml';

@@ -1,6 +1,10 @@
 /**
  * Skips idle frames. While only the users' requests move, the picture animates them from the
  * `CoastClock`, and playback asks the worker for no frames. This is called coasting.
+ *
+ * A frame says how long it stays true (`findCalmEnd`). With the dock open, or a request that waits
+ * or has failed, every frame is fetched. While playback coasts, the store's time is behind the
+ * picture's, so a command first gets the frame of the time on screen.
  */
 
 import { hasTries, isDockClosed } from '../../../store/actionSelectors';

@@ -43,7 +43,7 @@ import { accessTabStorage } from './tabStorage';
 
 /**
  * The speaker view. It mirrors the projector by loading the page again in an iframe of the
- * projector's size.
+ * projector's size. That computes the run a second time, but shows exactly the class's layout.
  */
 export default function Speaker({ room }: { readonly room: Room }) {
   const labels = useClassTexts();

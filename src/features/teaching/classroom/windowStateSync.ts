@@ -1,4 +1,9 @@
-/** Decides which of the presenter's windows is in control, and shows its state in the others. */
+/**
+ * Decides which of the presenter's windows is in control, and shows its state in the others.
+ *
+ * The state with the highest `cue` wins. Only a change raises it, so a window that joins cannot
+ * undo a page that is being turned.
+ */
 
 import type { RoomContext, RoomState } from './roomState';
 import { publishSharedState, type SharedWindowState, type StatePublisher } from './stateSync';

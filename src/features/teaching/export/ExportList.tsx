@@ -1,4 +1,8 @@
-/** The export section of the Share dialog. */
+/**
+ * The export section of the Share dialog.
+ *
+ * A lab has no rows, because the list reads the page's store.
+ */
 
 import { isPlaying } from '../../../store/playback';
 import './exportList.css';

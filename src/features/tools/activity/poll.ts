@@ -1,7 +1,7 @@
 /**
  * Selectors and hooks for the classroom poll: the question on screen, on which students vote with
  * their phones. A lesson's poll is derived from its current step. All other activities, not only
- * levels, publish theirs in `view.levelPoll`.
+ * levels, publish theirs in `view.levelPoll`, because the speaker view does not open them.
  */
 
 import { useMemo } from 'react';

@@ -1,4 +1,9 @@
-/** Turns console lines into actions. Each line is one command in the session's queue. */
+/**
+ * Turns console lines into actions. Each line is one command in the session's queue.
+ *
+ * Ctrl+C drops the lines that wait, and interrupts a running command at the present. How far the
+ * worker had got is ignored, so the computer's speed cannot change the run.
+ */
 
 import type { Action } from '../../../actions/registry';
 import { lazyImport, lazyTexts } from '../../../hooks/lazyModule';

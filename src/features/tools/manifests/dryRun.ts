@@ -1,6 +1,9 @@
 /**
  * Validates manifests against the current cluster: they are parsed in a worker and dry-run by the
  * player.
+ *
+ * The dry run uses a copy of the world, because `dryRun=All` would reject a pod whose namespace an
+ * earlier document creates.
  */
 
 import { useEffect, useState } from 'react';

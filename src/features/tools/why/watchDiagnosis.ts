@@ -1,6 +1,10 @@
 /**
  * Polls the simulation's worker for the cluster's problems, and fetches the chain of causes when
  * the user asks "Why?" about one of them.
+ *
+ * Nothing else writes the problems and the answer into the store, and an unsolved lab does not
+ * mount it. A chain belongs to one moment: a later pause asks again, and another past drops the
+ * question, because event numbers change with it.
  */
 
 import type { Orrery } from '../../../hooks/useOrrery';

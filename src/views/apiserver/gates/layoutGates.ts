@@ -2,6 +2,10 @@
  * Draws a request's stages, wherever they appear: in the opened API server, its details, the lessons
  * and the levels. A request is a sheet that moves along a track to etcd. Each stage that can refuse
  * it, such as authorization, is a gate: a bar across the track.
+ *
+ * Five of the stages are drawn, and a request takes no time between them. Only the user's requests
+ * and the ReplicaSet controller's travel, and only the scheduler and the controller manager are
+ * named as watchers.
  */
 
 import { GATES, type Gate } from '../../../actions/gateActions';

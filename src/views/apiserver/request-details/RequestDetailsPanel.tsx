@@ -1,4 +1,10 @@
-/** The API server's details: the picture of one request, with other requests and what-ifs a click away. */
+/**
+ * The API server's details: the picture of one request, with other requests and what-ifs a click
+ * away.
+ *
+ * A request's stages take no time unless one waits. Defaults, which decoding applies, first show at
+ * mutating admission. `managedFields` is only in the raw response.
+ */
 
 import './requestDetails.css';
 import { memo, useEffect, useState } from 'react';

@@ -1,4 +1,8 @@
-/** The statechart beside the map or an opened manager: that of whatever acts, unless one is pinned. */
+/**
+ * The statechart beside the map or an opened manager: that of whatever acts, unless one is pinned.
+ *
+ * While a story plays, it shows the moment of the story's sentence, and not that of the run.
+ */
 
 import { type ReactElement, useState } from 'react';
 import type { Caption } from '../../../explain/captions/types';

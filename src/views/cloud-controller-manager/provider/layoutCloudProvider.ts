@@ -2,6 +2,10 @@
  * Lays out the cloud provider's picture: users at the top, then load balancers, machines, and the
  * routes between the machines. The cloud-controller-manager's controllers are beside it, or above
  * it in a narrow picture.
+ *
+ * The two node controllers share a card. A deleted machine stays as a gap, and of too many
+ * machines, those that do not run come first. A request's dot ends at the machine by which it
+ * entered.
  */
 
 import type { ControllerId } from '../../../actions/controllerSwitches';

@@ -3,6 +3,10 @@
  * each beside a row of the objects that it reconciles, with an arrow to what it creates. A `Sheet`
  * is the card of one object. A family is a set of controllers that are shown together; `shop`,
  * named after the sample app, is that of Deployments.
+ *
+ * One family is shown at a time, and the garbage collector only while it matters. Of several
+ * Deployments, it shows the chosen one or the one that the story speaks of. A Service's
+ * EndpointSlices are one sheet, and the oldest sheets are left out of a full row.
  */
 
 import type { ControllerId } from '../../../actions/controllerSwitches';

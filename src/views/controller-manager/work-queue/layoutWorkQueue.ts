@@ -1,6 +1,8 @@
 /**
  * Lays out the diagram of a controller's loop: the API server at the top, and below it a card for
  * each part of the loop (reflector, FIFO, cache, event handler, work queue and worker).
+ *
+ * A controller's informers are drawn as one, without those that a reconcile starts.
  */
 
 import { pairs } from 'd3-array';

@@ -1,4 +1,9 @@
-/** The picture of the consistency cluster's stores: as rows, or else as ovals side by side. */
+/**
+ * The picture of the consistency cluster's stores: as rows, or else as ovals side by side.
+ *
+ * The distance between sites is not to scale, routine messages are left out, and a one-way cut
+ * looks like a full one.
+ */
 
 import { min } from 'd3-array';
 import type { FigureProps } from '../../../hooks/viewProps';

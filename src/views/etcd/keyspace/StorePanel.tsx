@@ -1,4 +1,9 @@
-/** The etcd browser: one member's keys, watches, transactions, leases and quota at a revision. */
+/**
+ * The etcd browser: one member's keys, watches, transactions, leases and quota at a revision.
+ *
+ * The store's lists and values are cut to a fixed length, and it is queried ten times a second, so
+ * it can lag. Users and roles have no view, and links omit the chosen revision.
+ */
 
 import '../../cards/dataTable.css';
 import './store.css';

@@ -1,6 +1,10 @@
 /**
  * The ring of etcd members: links, a partition's border, members with captions and handles, and
  * messages. A live picture and a lesson each add their own parts around it.
+ *
+ * A dropped message ends at the partition's border. Very many messages become arrowheads, and then
+ * a count. With tries and users, a log shows only the viewer's own writes. With tries, a process
+ * that was removed or refused as a member is left out.
  */
 
 import { pairs } from 'd3-array';

@@ -1,6 +1,10 @@
 /**
  * Draws a count, such as `+4`, in place of the pods, nodes or Services that do not fit (a "fold").
  * Pressing it opens a list of them.
+ *
+ * As room runs out, pods lose their suffix, then an app's pods of one version and state become one
+ * capsule, and then a count. What is wrong, what serves the users and the node that the sentence
+ * names are folded last, and a count that hides a problem is red.
  */
 
 import type { Lang } from '../../../i18n/text';

@@ -1,6 +1,8 @@
 /**
  * The rest of the cluster beside an opened component: the other components, the workload, its nodes
  * and its users. Lengths are for a font size of 12. A lower map leaves out its first rows.
+ *
+ * A lab opens a component's card instead, because this map would reveal its fault.
  */
 
 import type { Caption } from '../../../explain/captions/types';

@@ -2,6 +2,8 @@
  * Fits the tags of standing changes (the user's unreverted changes to the cluster) into the free
  * parts of an area. Those that do not fit are collapsed into one count, such as "+2", which opens a
  * list.
+ *
+ * The tags take the free room of a finished layout, so nothing moves for them.
  */
 
 import type { MarkedChange } from '../../../explain/standing-changes/standingChange';

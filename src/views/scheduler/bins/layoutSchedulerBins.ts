@@ -2,6 +2,11 @@
  * Lays out the scheduling picture (BinsPicture.tsx): the controls for adding a pod, the scheduler's
  * queue, each node's filter or score result (its verdict), and the nodes as bins that pods fill.
  * Lengths are for a font size of 12, and the drawing is scaled as a whole.
+ *
+ * A pod's height is its CPU request, except that a large pod to add is drawn below scale, and that
+ * a lesson with `spread` counts pods as equal blocks. Finished pods are omitted. The verdicts are
+ * those of one attempt, and name a node's first rejection. Plugins that rate all nodes equally are
+ * one number.
  */
 
 import type { Size } from '../../../scenario/format/size';

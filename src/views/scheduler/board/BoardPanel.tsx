@@ -1,4 +1,8 @@
-/** The opened scheduler: the choice of a pod and an attempt, and the tab that shows them. */
+/**
+ * The opened scheduler: the choice of a pod and an attempt, and the tab that shows them.
+ *
+ * The filter table shows what one attempt knew, while the topology shows what is stored now.
+ */
 
 import './board.css';
 import { memo, useCallback, useState } from 'react';
