@@ -45,7 +45,10 @@ function createCheckCommand() {
       '--budget <N>',
       `the configurations that the search may visit for each key (default: ${DEFAULT_SEARCH_BUDGET})`,
     )
-    .option('--initial <VALUE>', `what every register holds at the start, such as nil, 0 or '""'`);
+    .option(
+      '--initial <VALUE>',
+      `what every register holds at the start, such as nil, 0 or '""'; without it, a Jepsen register starts as nil, or as 0 or "" if the history never reads nil and reads that value before any write of it`,
+    );
 }
 
 interface CheckValues extends EncodingValues {

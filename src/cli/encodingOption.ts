@@ -10,7 +10,8 @@ export interface EncodingValues {
 }
 
 export function createEncodingOption(): Option {
-  const description = 'the encoding of files that are not UTF-8, such as cp949';
+  const description =
+    'the encoding of files that are not Unicode: cp949, windows-1252 or another WHATWG label';
   return new Option('--encoding <NAME>', description).argParser(parseEncoding);
 }
 

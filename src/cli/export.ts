@@ -31,7 +31,10 @@ function createExportCommand() {
     .argument('<DIR>', 'the folder; it is created if needed')
     .option('--guides <PATH>', 'also publish this guide, or this folder or zip of guides')
     .addOption(createEncodingOption())
-    .option('--site <URL>', "the site's public address (default: $ORRERY_SITE)");
+    .option(
+      '--site <URL>',
+      "the site's public address, which only the pictures of link previews need (default: $ORRERY_SITE)",
+    );
 }
 
 export function runExportCommand(args: readonly string[], io: Io): number | Promise<number> {

@@ -38,7 +38,7 @@ const MAX_PRINTED_GOALS = 3;
 
 function createGradeCommand() {
   return createCommand(NAME, {
-    details: 'To make an assignment, run "orrery --open" and choose Labs, then Set an assignment.',
+    details: 'To make an assignment, run "orrery --open" and search for "Set an assignment".',
     examples: [
       ['orrery grade week-3.assignment.json hand-ins --out grades.csv', 'Grade a folder'],
       ['orrery grade week-3.assignment.json responses.csv --json', "Grade a form's export"],
@@ -59,7 +59,10 @@ function createGradeCommand() {
     .option('--out <FILE>', 'write the table to a .csv file and a .json file of this name')
     .option('--gradebook <SITE>', 'with --out, also write points for moodle, canvas or classroom')
     .option('--replace-grades', 'replace the grades that the worksheet or export already has')
-    .option('--accept-seen', 'give labs that are set aside the result that their students saw')
+    .option(
+      '--accept-seen',
+      'give labs that are set aside the result that their students saw, which is the claim of the hand-in and can be forged',
+    )
     .option('--json', 'print the table as one JSON object (default: CSV, unless --out is given)')
     .addOption(createEncodingOption())
     .option('--base <URL>', "the site that links point to (default: the assignment's)")

@@ -35,7 +35,10 @@ function createServeCommand() {
       'a YAML file, the id of a shipped scenario, a link, or - for standard input',
     )
     .option('--port <N>', `the port (default: ${DEFAULT_PORT}, or the next free one)`)
-    .option('--rate <N>', 'simulated seconds per real second, from 0.1 to 100 (default: 1)')
+    .option(
+      '--rate <N>',
+      'simulated seconds per real second, from 0.1 to 100 (default: 1); kubectl describe computes ages from your clock, so they are wrong at another rate or if the scenario sets its start',
+    )
     .option('--seed <N>', `the random seed, from 0 to ${MAX_SEED}`)
     .option('--control-plane <N>', 'without a scenario: add 1 or 3 control plane nodes')
     .addOption(createEncodingOption())

@@ -57,13 +57,19 @@ function createSimCommand() {
       'a YAML file, a guide, a shipped scenario as ID or ID@EDITION, a link, or - for standard input',
     )
     .option('--seed <N>', `the random seed, from 0 to ${MAX_SEED}`)
-    .option('--until <TIME>', 'the simulated time at which the run ends, such as 60s')
+    .option(
+      '--until <TIME>',
+      "the simulated time at which the run ends or a lab is handed in, such as 60s; a lesson's later steps are left unchecked",
+    )
     .option(
       '--events <N>',
       `the maximum number of events (default: ${DEFAULT_RUN_LIMITS.eventsPerRun})`,
     )
     .option('--json', 'print one JSON object')
-    .option('--trace <FILE>', 'write every event as a line of canonical JSON')
+    .option(
+      '--trace <FILE>',
+      'write every event as a line of canonical JSON, to a file that only you can read',
+    )
     .option('--lesson <LANG>', 'print the lesson step by step, in en or ko')
     .option('--steps', 'print what each command and action does, step by step')
     .option('--lang <LANG>', 'the language of --steps, en or ko (default: en)')
@@ -77,10 +83,13 @@ function createSimCommand() {
     )
     .option(
       '--command <LINE...>',
-      'in a lab, or with --steps or --link, type these console lines, five seconds apart',
+      'in a lab, or with --steps or --link, type these console lines, five seconds apart; in a level, make these moves',
     )
     .addOption(createEncodingOption())
-    .option('--prove', "check a lab's solution, wrong fixes and alternatives in every variant")
+    .option(
+      '--prove',
+      "check a lab's solution, wrong fixes and alternatives in every variant, with at least five seeds or only with --seed",
+    )
     .option('--hash', 'print the SHA-256 of the trace')
     .option('--editions', "list a shipped lesson's editions instead of running it")
     .option('--link', 'print a link to the scenario instead of running it')

@@ -20,7 +20,9 @@ function createStatechartCommand() {
     ],
     footer: 'Exit codes: 0 printed, 2 invalid call.',
   })
-    .description("Print one of the simulation's state machines as JSON for XState 5.")
+    .description(
+      "Print one of the simulation's state machines as JSON for XState 5, with guards and actions only by name.",
+    )
     .argument('[MACHINE]', "the machine's id; without it, the machines are listed");
 }
 

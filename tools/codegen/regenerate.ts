@@ -9,6 +9,7 @@ import { type Program, toNodeArguments } from '../test/programs';
 
 const TEST_FILES = [
   'tests/unit/scenario/format/format.test.ts',
+  'tests/unit/cli/reference.test.ts',
   'tests/unit/explain/releaseTexts.test.ts',
   'tests/unit/scenario/shipped/shipped.test.ts',
   'tests/unit/scenario/labs/shippedLabs.test.ts',
@@ -19,6 +20,7 @@ const TEST_FILES = [
 ];
 const TEST_NAMES = 'the reference|the list of shipped|JSON Schema|leaves the trace|recorded facts';
 const WRITTEN_FILES = [
+  'docs/cli-reference.md',
   'docs/scenario',
   'src/content/questions',
   'tools/build/labErrors.json',

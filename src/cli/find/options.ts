@@ -57,7 +57,10 @@ function createFindCommand() {
       collect,
     )
     .option('--actions <N>', `at most N actions in a run, from 0 to ${FIND_LIMITS.actions}`)
-    .option('--kinds <A,B>', `the kinds of actions: ${FAULT_KINDS.join(', ')}`)
+    .option(
+      '--kinds <A,B>',
+      `the kinds of actions: ${FAULT_KINDS.join(', ')}; in Kubernetes, the control plane is spared unless you name it or the condition is about etcd`,
+    )
     .option(
       '--vary <PATH=a,b>',
       `vary this field instead of the usual ones; a range such as 3..7 or 1ms..40ms gives up to ${MAX_RANGE_VALUES} evenly spaced values; repeatable`,
@@ -66,7 +69,7 @@ function createFindCommand() {
     .option('--fixed', 'vary no setting')
     .option(
       '--until <TIME>',
-      "the length of each run (default: the scenario's; 10s for etcd, 60s for Kubernetes)",
+      "the length of each run (default: the scenario's; 10s for etcd, 60s for Kubernetes); eviction needs 8m",
     )
     .addOption(createEncodingOption())
     .option('--keep-seed', "use the scenario's seed in every run")
@@ -81,7 +84,7 @@ function createFindCommand() {
     .option('--workers <N>', 'the number of threads (default: one for each usable core)')
     .optionsGroup('Output:')
     .option('--json', 'print a JSON line for each match, and a last one for the shard')
-    .option('--out <FILE>', 'save the best run as a scenario')
+    .option('--out <FILE>', 'save the best run as a scenario, in a file that only you can read')
     .option('--base <URL>', `the site that links point to (default: ${LOCAL_SITE})`);
 }
 
