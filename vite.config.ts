@@ -109,7 +109,7 @@ export default defineConfig({
     },
   },
   build: {
-    // The oldest supported browsers; see docs/hosting.md.
+    // The oldest supported browsers, which have `popover` and `URL.canParse`; see docs/hosting.md.
     target: ['safari17', 'ios17', 'firefox125', 'chrome120', 'edge120'],
     // Inlined assets would need data: sources that the policy does not allow.
     assetsInlineLimit: 0,

@@ -1,4 +1,4 @@
-# One search in four shards that know nothing of each other; find.md says how to run it.
+# One search in four shards that know nothing of each other; cli.md says how to run it.
 apiVersion: batch/v1
 kind: Job
 metadata:

@@ -1,4 +1,10 @@
-/** Journeys in Firefox and WebKitGTK. Screenshots go to test-results. */
+/**
+ * Journeys in Firefox and WebKitGTK. Screenshots go to test-results. To run them:
+ *
+ *     apt-get install firefox-esr webkit2gtk-driver xvfb
+ *     npm run build
+ *     ORRERY_NIGHTLY=1 npx playwright test otherBrowsers
+ */
 
 import { readFileSync } from 'node:fs';
 import { expect as baseExpect } from '@playwright/test';

@@ -51,9 +51,8 @@ test('only examples that need other software are not run', () => {
       notes['not run'] === undefined ? [] : `${page}: ${notes['not run']}`,
     ).sort(),
   ).toEqual([
+    'docs/cli.md: needs Docker and kind',
     "docs/cli.md: needs Kubernetes' own servers, which the nightly tests start",
-    'docs/find.md: needs Docker and kind',
-    'docs/hosting.md: installs browsers',
   ]);
 });
 
