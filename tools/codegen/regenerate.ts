@@ -13,6 +13,7 @@ const TEST_FILES = [
   'tests/unit/explain/releaseTexts.test.ts',
   'tests/unit/scenario/shipped/shipped.test.ts',
   'tests/unit/scenario/labs/shippedLabs.test.ts',
+  'tests/unit/cli/limitsPage.test.ts',
   'tests/compat/editionArchive',
   'tests/unit/content/questions/questions.test.ts',
   'tests/unit/features/pages/palette/labErrors.test.ts',
@@ -25,6 +26,7 @@ const WRITTEN_FILES = [
   'src/content/questions',
   'tools/build/labErrors.json',
   'docs/releases.md',
+  'docs/limits.md',
 ];
 
 const args = process.argv.slice(2);

@@ -5,28 +5,10 @@ import { afterAll, describe, expect, test } from 'vitest';
 import type { Io } from '../../../src/cli/io';
 import { checkHeap, readBytes, SIZE_LIMITS } from '../../../src/cli/limits';
 import { createProgress } from '../../../src/cli/progress';
-import { MAX_BODY_BYTES } from '../../../src/cli/serve/requestHandler';
 import { runSimCommand } from '../../../src/cli/sim';
-import { SCENARIO_LIMITS } from '../../../src/explain/pending/dumpScenario';
-import { MAX_MANIFEST_CHARS } from '../../../src/features/tools/manifests/documents';
-import { MAX_TRIAL_EVENTS } from '../../../src/find/trials';
-import { createHeadlessLimits, DEFAULT_RUN_LIMITS } from '../../../src/player/runLimits';
-import { MAX_PAYLOAD_BYTES } from '../../../src/protocols/link/link';
-import { MAX_ACTIONS } from '../../../src/scenario/format/actionLimit';
-import { GUIDE_LIMITS } from '../../../src/scenario/format/labSchema';
-import { MAX_RUN_MICROS, MAX_TIMELINE_ENTRIES } from '../../../src/scenario/format/schema';
-import { MAX_DOCUMENT_CHARS } from '../../../src/scenario/guides/document';
-import { FILE_LIMITS } from '../../../src/scenario/guides/files';
-import { MAX_PICTURE_BYTES } from '../../../src/scenario/guides/folder';
-import { SHORTCODE_LIMITS } from '../../../src/scenario/guides/hugo/expand';
-import { APP_LIMITS } from '../../../src/scenario/own-app/appLimits';
-import { MAX_DEPTH, MAX_VALUES } from '../../../src/scenario/read/readDocument';
-import { MAX_ALIASES, parseScenario } from '../../../src/scenario/read/yaml';
-import { MAX_MEMBERS } from '../../../src/scenario/validation/checkDocument';
+import { createHeadlessLimits } from '../../../src/player/runLimits';
+import { parseScenario } from '../../../src/scenario/read/yaml';
 import { normalizeLineEnds } from '../../../src/sim/base/text/lineEnds';
-import { MAX_EDN_DEPTH } from '../../../src/sim/databases/checker/edn';
-import { DEFAULT_SEARCH_BUDGET } from '../../../src/sim/databases/checker/search';
-import * as inputLimits from '../../../src/sim/kube/config/inputLimits';
 import { createHistory } from '../../support/components';
 import { NIGHTLY } from '../../support/nightly';
 import { skipIf } from '../../support/skipping';
@@ -57,49 +39,6 @@ function createClock(stepMs: number) {
 
 const createScenario = (fields: string) =>
   `{ apiVersion: orrery/v1, kind: Scenario, metadata: { name: x, title: x }, ${fields} }`;
-
-test('the numbers in docs/limits.md are those of the code', () => {
-  const rows = readFileSync('docs/limits.md', 'utf8').matchAll(/^\| ([^|]+?) +\| ([\d,]+)\b/gm);
-  const stated = [...rows].map(([, name, value = '']) => [name, Number(value.replaceAll(',', ''))]);
-  expect(Object.fromEntries(stated)).toEqual({
-    'Scenario file': inputLimits.MAX_SCENARIO_BYTES / MEGABYTE,
-    Nesting: MAX_DEPTH,
-    'YAML aliases': MAX_ALIASES,
-    'Values in a document': MAX_VALUES,
-    'Saved session file': inputLimits.MAX_SESSION_BYTES / MEGABYTE,
-    'Timeline entries': MAX_TIMELINE_ENTRIES,
-    'etcd members': MAX_MEMBERS,
-    Nodes: inputLimits.MAX_NODES,
-    'Replicas in a `scale` action': inputLimits.MAX_SCALE_REPLICAS,
-    'Run length (`until`)': MAX_RUN_MICROS / 3_600_000_000,
-    'An opened folder or zip': FILE_LIMITS.count,
-    'One file': FILE_LIMITS.fileMegabytes,
-    "A page's shortcodes": SHORTCODE_LIMITS.files,
-    'A guide with its files': MAX_DOCUMENT_CHARS / 1_000_000,
-    'Its pictures': MAX_PICTURE_BYTES / 1_000_000,
-    'Parts; checks': GUIDE_LIMITS.parts,
-    'One part; one script': GUIDE_LIMITS.textChars,
-    'Events in a run': DEFAULT_RUN_LIMITS.eventsPerRun,
-    'Events at one instant': DEFAULT_RUN_LIMITS.eventsPerInstant,
-    'Timers of one process': DEFAULT_RUN_LIMITS.timersPerEntity,
-    'Events before a dense run is stopped': DEFAULT_RUN_LIMITS.denseRunEvents,
-    'Estimated memory of a run': DEFAULT_RUN_LIMITS.bytesPerRun / 1_000_000,
-    'Events in one run of a search': MAX_TRIAL_EVENTS,
-    'Dump, all files together': inputLimits.MAX_DUMP_BYTES / MEGABYTE,
-    'Nodes of a dump that is turned into a run': SCENARIO_LIMITS.nodes,
-    'Objects of a dump that is turned into a run': SCENARIO_LIMITS.objects,
-    'History file': inputLimits.MAX_HISTORY_BYTES / MEGABYTE,
-    'Nesting in an EDN history': MAX_EDN_DEPTH,
-    'Configurations searched per key of a history': DEFAULT_SEARCH_BUDGET,
-    'Manifests in the page': MAX_MANIFEST_CHARS,
-    'Manifests of your own app': APP_LIMITS.characters,
-    'Objects of your own app': APP_LIMITS.objects,
-    'Pods of your own app': APP_LIMITS.pods,
-    'Link, unpacked': MAX_PAYLOAD_BYTES / MEGABYTE,
-    'Actions in a link': MAX_ACTIONS,
-    'Request to `serve`': MAX_BODY_BYTES / MEGABYTE,
-  });
-});
 
 describe('input that is too large', () => {
   /** A sparse file, which takes no space. */

@@ -3,6 +3,7 @@
  * blocks. A page's commands share one playground, unless a `cluster` comment starts another scenario.
  */
 
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { loadScenario, type Run, runScenario } from '../../../src';
 import { runOrrery } from '../../../src/cli/orrery';
@@ -13,9 +14,15 @@ import {
   fitOutput,
   type LineResult,
   listExchanges,
+  parseCodeBlocks,
 } from '../../support/manualExamples';
 
-const blocks = CODE_BLOCKS.filter((block) => findRunner(block) === 'terminal');
+const MORE_EXAMPLES = 'tests/unit/cli/terminalExamples.md';
+
+const blocks = [
+  ...CODE_BLOCKS,
+  ...parseCodeBlocks(MORE_EXAMPLES, readFileSync(MORE_EXAMPLES, 'utf8')),
+].filter((block) => findRunner(block) === 'terminal');
 
 test.each([...new Set(blocks.map(({ page }) => page))])(
   'the commands of %s print what it promises',

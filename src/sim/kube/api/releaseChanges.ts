@@ -2,6 +2,49 @@
  * The differences between releases of Kubernetes (1.x) and of etcd (3.x). Code asks for a row by its
  * name, with `hasChange` or `isFeatureEnabled`. Each row has a text in src/explain/releaseTexts.ts,
  * and `npm run regenerate` writes both to docs/releases.md.
+ *
+ * The changelogs of 1.35.0, 1.36.0 and 1.37.0 also have the following changes, which are not
+ * followed. Each line says what the real program does. Alpha features, metrics' names and DRA are
+ * left out.
+ *
+ * - 1.35, all: exits if `--log-flush-frequency` is not positive, or if a gate needs another that is
+ *   off. It validates `--min-compatibility-version`, which here is only accepted.
+ * - 1.35, clients: fill an informer's cache from a watch instead of a list (`WatchListClient`).
+ * - 1.35, API server: needs `--requestheader-allowed-names` if the front proxy's CA is also a
+ *   client CA.
+ * - 1.35, API server: gives a CRD's conditions an `observedGeneration`, names the value in a failed
+ *   CEL rule, and has a separate error for an eviction while a budget is in fail-safe mode.
+ * - 1.35, kubelet: keeps its pods' status when it restarts, checks the credentials for an image
+ *   that it already has, and rewords `FreeDiskSpaceFailed`.
+ * - 1.35, scheduler: reuses its ranking for identical pods, and clears `nominatedNodeName` after a
+ *   failure.
+ * - 1.35, kube-proxy: warns that the mode `ipvs` is deprecated.
+ * - 1.36, API server: has constrained impersonation, enforces a CRD's `int32` and `float` ranges,
+ *   rejects `v1alpha1` webhook configuration, and has wider default roles.
+ * - 1.36, all: serves `/statusz` and `/flagz`, also as JSON. Here only the API server does, as
+ *   text, without the Go version.
+ * - 1.36, kubelet, clients: read a changed CA file again.
+ * - 1.36, scheduler: puts a pod that is preempted while it is being bound back in the queue.
+ * - 1.37, API server: rejects an `--advertise-address` that Endpoints cannot hold, keeps webhooks
+ *   away from reviews, and lets objects be updated after their namespace is gone.
+ * - 1.37, API server: knows more alpha fields, such as `emptyDir.mode`, and drops them. Here they
+ *   are unknown fields.
+ * - 1.37, controller manager: reads a node's Lease afresh before it marks the node, and gives a
+ *   claim an `Unused` condition.
+ * - 1.37, kubelet: gives a false `PodReadyToStartContainers` a message, writes the
+ *   `ephemeral-storage` capacity in decimal, and logs its configuration as it starts.
+ * - 1.37, scheduler: retries a binding after a transient error.
+ * - 1.37, kube-proxy: warns if no mode is set, and exits when its Node is deleted or changes its
+ *   address.
+ * - 1.37, kubeadm: installs CoreDNS 1.14.6 instead of 1.14.2, checks a port only on the address
+ *   that will use it, and warns of `ipvs`.
+ *
+ * In every release, a scheduler plugin skips scoring by the rules of 1.34. kubeadm 1.34 and 1.35
+ * never create `kubeadm:apiserver-kubelet-client`, although their later patches do.
+ *
+ * Two cases of required pod anti-affinity were observed on real programs. 1.25.3 evicts one pod and
+ * binds, where Orrery can preempt without end. When such a pod is deleted, 1.34.3 wakes only the
+ * pods that have a matching required rule of their own, where Orrery wakes all that it kept out.
  */
 
 export interface ReleaseChange {

@@ -1,4 +1,4 @@
-/** Limits on what users bring. docs/limits.md lists them, and a test keeps that page current. */
+/** Limits on what users bring. `npm run regenerate` writes them to docs/limits.md. */
 
 const MEGABYTE = 1024 * 1024;
 

@@ -1,4 +1,80 @@
-/** The failure table's cells. docs/fidelity.md has the sources of the expected rows. */
+/**
+ * The failure table's cells. The expected rows follow these rules:
+ *
+ * - Without the API server or its storage, running pods and Services go on, and nothing can be
+ *   changed. https://kubernetes.io/docs/tasks/debug/debug-cluster/#cluster-failure-modes
+ * - Nothing can be changed without a majority of etcd, and two members tolerate no failure.
+ *   https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
+ *   https://etcd.io/docs/v3.6/faq/
+ * - The kubelet restarts a container on its node. That it needs no API server for this is inferred.
+ *   https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#restart-policy
+ * - The scheduler places each pod that names no node, and the controller manager creates a
+ *   Deployment's pods. https://kubernetes.io/docs/concepts/architecture/#kube-scheduler
+ *   https://kubernetes.io/docs/concepts/architecture/controller/#running-controllers
+ * - The controller manager taints a lost node, whose pods stay for another 300 s.
+ *   https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/#taint-based-evictions
+ * - The cloud controller manager sets up load balancers.
+ *   https://kubernetes.io/docs/concepts/architecture/cloud-controller/#service-controller
+ * - One scheduler and one of each manager work, and a standby waits for their 15 s Lease.
+ *   https://kubernetes.io/docs/concepts/architecture/leases/#leader-election
+ *   https://kubernetes.io/docs/reference/command-line-tools-reference/kube-scheduler/
+ *   https://kubernetes.io/docs/tasks/administer-cluster/running-cloud-controller/#requirements
+ * - API servers share a load balancer, which checks their TCP port.
+ *   https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/high-availability/
+ *
+ * In the playground, an API server uses only its own machine's etcd member. If that member stops,
+ * the port stays open, so the server's clients wait until its liveness probe restarts it.
+ *
+ * Three rows were tried on etcd 3.4.16, and on kube-apiserver, kube-controller-manager,
+ * kube-scheduler and kubectl 1.34.3, all from conda-forge. They ran on the loopback address of one
+ * busy machine with two AMD EPYC cores. The API server listed every etcd member. A Node object was
+ * created by hand, with `--node-monitor-grace-period=2h` in place of heartbeats.
+ *
+ * As in the table, the active instance got `SIGKILL`, and the checks began 2 s later: `kubectl
+ * apply` of a ConfigMap, `kubectl run` and `kubectl scale`. Without a kubelet, a pod counted as
+ * started once it was bound. A pod that was not there or not bound after 40 s counted as no.
+ *
+ * For each component that was down, the answers say whether kubectl can write, a bare pod is bound,
+ * and scaling adds a bound pod. Times count from the start of the check. The machine's load is part
+ * of them: a command that needed no takeover took up to 3 s.
+ *
+ * - Nothing (1 run): yes; yes; yes. Orrery takes 1 to 2 s.
+ * - The only etcd member (1 run): no; no; no.
+ * - The only API server (1 run): no; no; no.
+ * - The only scheduler (1 run): yes; no; no: created, but not bound.
+ * - The only controller manager (1 run): yes; yes; no: not created.
+ * - One of two etcd members (1 run): no; no; no.
+ * - One of three etcd members (3 runs): yes, in 3 to 6 s; yes, in 5 to 9 s; yes, in 6 to 9 s.
+ *   Orrery takes 1 to 2 s.
+ * - One of two schedulers (5 runs): yes; yes, in 16 to 18 s; yes. Orrery takes 18 s.
+ * - One of two controller managers (5 runs): yes; yes; yes, created in 17 to 20 s. Orrery takes
+ *   18 s.
+ *
+ * The errors compare as follows, with Orrery set to 1.34.3:
+ *
+ * - API server, `get`, `run`, `get --raw` of `/readyz` and `/livez/ping`: `The connection to the
+ *   server … was refused`. Orrery: The same.
+ * - API server, `apply`: `error validating data: failed to download openapi: … connection refused`.
+ *   Orrery: `The connection to the server … was refused`.
+ * - API server, `scale`: `no objects passed to scale Get "…": … connection refused`. Orrery: `The
+ *   connection to the server … was refused`.
+ * - etcd's majority, `get --raw /livez/ping`: `ok`. Orrery: The same.
+ * - etcd's majority, `get --raw /readyz`: `InternalError` after 2 s, with `[-]etcd-readiness
+ *   failed`, and soon also `[-]etcd failed`. Orrery: The same, always with both lines.
+ * - etcd's majority, `get`, and the first read of `apply` and `scale`: After 60 s, `stream error: …
+ *   INTERNAL_ERROR; received from peer`. Orrery: After 60 s, `Timeout: request did not complete
+ *   within the allotted timeout`.
+ * - The only etcd member, `create`, `run`: After 35 s, `Timeout: request did not complete within
+ *   requested timeout - context deadline exceeded`. Orrery: Immediately, `rpc error: code =
+ *   Unavailable … connection refused`.
+ * - One of two etcd members, `create`, `run`: After 8 s, `rpc error: code = Unknown desc = context
+ *   deadline exceeded`. Orrery: After 34 s, `Timeout: request did not complete within requested
+ *   timeout …`.
+ *
+ * Not measured are the other four rows, which need a kubelet, kube-proxy or a cloud, and the column
+ * of cloud-controller-manager. Neither are several API servers behind a load balancer, three
+ * schedulers or managers, control plane machines, or a newer etcd.
+ */
 
 import { describe, expect, test } from 'vitest';
 import { listStored } from '../../../../src/diagnosis/clusterStatus';

@@ -13,6 +13,9 @@ export function parseArgs(
   words: readonly string[],
   release: EtcdRelease,
 ): CtlArgs | CtlProblem {
+  // A document that names no etcd release may use shortcuts that the real etcdctl rejects: `member
+  // add` without `--peer-urls`, a member's name for its ID, `put a -1` without `--`, `watch
+  // --from-key`, and a comparison without spaces.
   const isExact = isNamedRelease(release);
   const known = definition.flags.filter((flag) => !isExact || hasFlag(definition, flag, release));
   const usage = `write ${definition.usage}`;

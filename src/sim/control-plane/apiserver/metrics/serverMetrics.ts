@@ -1,4 +1,12 @@
-/** The metrics of kube-apiserver. */
+/**
+ * The metrics of kube-apiserver. They differ from the real ones in these ways:
+ *
+ * - Gauges have the present value. A real `apiserver_current_inflight_requests` is the last
+ *   second's highest, and `apiserver_storage_objects` can be a minute old.
+ * - `etcd_requests_total` has only the calls that etcd has answered for a request.
+ * - `apiserver_request_total` lacks the kubelet's probes and the reviews for ports 10257 and 10259,
+ *   and counts logs and `exec` as they start.
+ */
 
 import { sumBy } from '../../../base/kernel/lists';
 import {

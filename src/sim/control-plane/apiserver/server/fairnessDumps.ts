@@ -1,6 +1,8 @@
 /**
  * Formats the tables served at `/debug/api_priority_and_fairness/dump_…` (apiserver
  * pkg/util/flowcontrol/apf_controller_debug.go).
+ *
+ * Unlike the real one, `NextDispatchR` in `dump_queues` counts only requests that had to wait.
  */
 
 import { compareStrings, sumBy } from '../../../base/kernel/lists';

@@ -1,6 +1,6 @@
 /**
  * Builds notices for flags that kubeadm sets and the user has removed, where the removal would
- * affect a real program but has no effect in the simulation. docs/removed-flags.md lists what the
+ * affect a real program but has no effect in the simulation. removedFlags.test.ts lists what the
  * removal of each flag does.
  */
 

@@ -1,6 +1,5 @@
-/** Keeps docs/removed-flags.md true. What each effect is, the tests of that feature show. */
+/** Removes each of kubeadm's flags in turn. The tests of each feature show the effect itself. */
 
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { Release } from '../../../../../src/sim/kube/api/release';
 import { parseManagerFlags } from '../../../../../src/sim/kube/config/managerFlags';
@@ -13,27 +12,155 @@ import { getHostFiles, readKubelet } from '../../../../../src/sim/nodes/host/acc
 import { getManifestPath } from '../../../../support/controlPlane';
 import { openNodeShell } from '../os/nodeShell';
 
-const PAGE = readFileSync('docs/removed-flags.md', 'utf8');
 const COMPONENTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd'] as const;
 
-/** Reads the manual's table for a component: the first word of the result of each flag. */
-function readResults(component: string): Record<string, string> {
-  const section = PAGE.split('\n## ').find((text) => text.startsWith(`${component}\n`)) ?? '';
-  const rows = [...section.matchAll(/^\| (`--.*?) +\| (\w+)/gm)];
-  return Object.fromEntries(
-    rows.flatMap(
-      ([, flags = '', result = '']) =>
-        flags.match(/--[\w-]+/g)?.map((flag) => [flag, result]) ?? [],
-    ),
-  );
-}
+/**
+ * The result of removing each flag, for Kubernetes 1.37 with etcd 3.6:
+ *
+ * - exits: the program ends with the real error.
+ * - effect: it runs, and behaves as the real one does without the flag.
+ * - notice: the difference is not simulated, and the terminal and the log say so.
+ * - none: a real program behaves the same without the flag.
+ *
+ * An extension API server takes the `--requestheader` settings from the ConfigMap
+ * `extension-apiserver-authentication`. API servers only add to it, so removing one of those flags
+ * later does not break `kubectl top`.
+ */
+const RESULTS = {
+  'kube-apiserver': {
+    // It needs etcd, and both halves of a key pair.
+    '--etcd-servers': 'exits',
+    '--etcd-certfile': 'exits',
+    '--etcd-keyfile': 'exits',
+    // All three are required.
+    '--service-account-issuer': 'exits',
+    '--service-account-key-file': 'exits',
+    '--service-account-signing-key-file': 'exits',
+    // Without both, it would sign a certificate that no client trusts.
+    '--tls-cert-file': 'exits',
+    '--tls-private-key-file': 'exits',
+    // It does not trust etcd, and gives up after 20 s.
+    '--etcd-cafile': 'effect',
+    // Clients with a certificate count as anonymous.
+    '--client-ca-file': 'effect',
+    // `AlwaysAllow` turns off anonymous requests, so the kubelet's probes get 401.
+    '--authorization-mode': 'effect',
+    // Privileged containers are rejected. A real kube-proxy is one too.
+    '--allow-privileged': 'effect',
+    // NodeRestriction is off, so a kubelet may change other nodes.
+    '--enable-admission-plugins': 'effect',
+    // `kubeadm join` cannot log in with its token.
+    '--enable-bootstrap-token-auth': 'effect',
+    // Kubelets reject `logs`, `exec` and `port-forward`.
+    '--kubelet-client-certificate': 'effect',
+    '--kubelet-client-key': 'effect',
+    // It dials a node by its host name, which must resolve.
+    '--kubelet-preferred-address-types': 'effect',
+    // Extension API servers reject it, so `kubectl top` fails.
+    '--proxy-client-cert-file': 'effect',
+    '--proxy-client-key-file': 'effect',
+    // A front proxy can no longer name a user.
+    '--requestheader-client-ca-file': 'effect',
+    '--requestheader-username-headers': 'effect',
+    // A front proxy's user loses its groups or its extra fields.
+    '--requestheader-group-headers': 'effect',
+    '--requestheader-extra-headers-prefix': 'effect',
+    // Any certificate from the front proxy's CA may name a user.
+    '--requestheader-allowed-names': 'effect',
+    // New Services get addresses in 10.0.0.0/24. A real server keeps the stored ServiceCIDR.
+    '--service-cluster-ip-range': 'notice',
+    // The defaults are the machine's address and 6443.
+    '--advertise-address': 'none',
+    '--secure-port': 'none',
+  },
+  'kube-controller-manager': {
+    // It finds no API server.
+    '--kubeconfig': 'exits',
+    // Once it leads, it has no range to divide among the nodes.
+    '--cluster-cidr': 'exits',
+    // A new Node gets no pod range.
+    '--allocate-node-cidrs': 'effect',
+    // Approved requests get no certificate, so no node can join.
+    '--cluster-signing-cert-file': 'effect',
+    '--cluster-signing-key-file': 'effect',
+    // `bootstrapsigner` and `tokencleaner` are off, so a new token cannot be used for discovery.
+    '--controllers': 'effect',
+    // Token Secrets stay empty.
+    '--service-account-private-key-file': 'effect',
+    // The controllers use the manager's own identity, which RBAC allows very little.
+    '--use-service-account-credentials': 'effect',
+    // It listens on all addresses, not only on loopback.
+    '--bind-address': 'effect',
+    // Its own port treats a caller with a token as anonymous.
+    '--authentication-kubeconfig': 'effect',
+    // Only `system:masters` can get its `/metrics`.
+    '--authorization-kubeconfig': 'effect',
+    // A real one asks the API server for that CA, and exits if it gets no answer.
+    '--requestheader-client-ca-file': 'notice',
+    // It asks the API server for the CA with which its own port checks callers.
+    '--client-ca-file': 'effect',
+    // The kubeconfig has the same CA.
+    '--root-ca-file': 'none',
+    // kubeadm's values are the defaults.
+    '--cluster-name': 'none',
+    '--leader-elect': 'none',
+    // It only keeps pod ranges out of that range, and the two do not overlap.
+    '--service-cluster-ip-range': 'none',
+  },
+  'kube-scheduler': {
+    // It finds no API server.
+    '--kubeconfig': 'exits',
+    // It listens on all addresses, not only on loopback.
+    '--bind-address': 'effect',
+    // Its own port treats a caller with a token as anonymous.
+    '--authentication-kubeconfig': 'effect',
+    // Only `system:masters` can get its `/metrics`.
+    '--authorization-kubeconfig': 'effect',
+    // It is on by default.
+    '--leader-elect': 'none',
+  },
+  etcd: {
+    // `--listen-client-urls` requires it.
+    '--advertise-client-urls': 'exits',
+    // An `https` URL needs both halves of a key pair.
+    '--cert-file': 'exits',
+    '--key-file': 'exits',
+    '--peer-cert-file': 'exits',
+    '--peer-key-file': 'exits',
+    // It starts empty, in a folder of its container. The cluster seems to be gone.
+    '--data-dir': 'effect',
+    // It speaks plain HTTP on loopback, so the API server cannot connect.
+    '--listen-client-urls': 'effect',
+    // The kubelet's probes are refused, and it restarts etcd after 4 min.
+    '--listen-metrics-urls': 'effect',
+    // It cannot talk to its peers. A single member goes on.
+    '--listen-peer-urls': 'effect',
+    '--peer-trusted-ca-file': 'effect',
+    // It still requires a certificate, but trusts none.
+    '--trusted-ca-file': 'effect',
+    // `member list` calls it `default`.
+    '--name': 'effect',
+    // A real one no longer compares its data with its peers' as it starts.
+    '--feature-gates': 'notice',
+    // A real one tells an idle watch of its progress every 10 min.
+    '--watch-progress-notify-interval': 'notice',
+    // A trusted CA alone makes it require certificates.
+    '--client-cert-auth': 'none',
+    '--peer-client-cert-auth': 'none',
+    // A member that has data ignores them.
+    '--initial-advertise-peer-urls': 'none',
+    '--initial-cluster': 'none',
+    // 10,000 is the default from etcd 3.6 on.
+    '--snapshot-count': 'none',
+  },
+};
 
 /** Fields that only repeat the command line, or that a member with data does not use. */
 const ECHOES = ['flags', 'isAlone', 'peer'];
 
 /**
- * Starts the program once without each flag of its manifest, and returns the manual's word for what
- * differs.
+ * Starts the program once without each flag of its manifest, and returns the word of `RESULTS` for
+ * what differs.
  */
 function removeEachFlag(component: (typeof COMPONENTS)[number]): Record<string, string> {
   const { entities } = openNodeShell().cluster.world;
@@ -69,8 +196,8 @@ function removeEachFlag(component: (typeof COMPONENTS)[number]): Record<string, 
 }
 
 describe("removing one of kubeadm's flags", () => {
-  test.each(COMPONENTS)('from %s does what the manual says', (component) => {
-    expect(removeEachFlag(component)).toEqual(readResults(component));
+  test.each(COMPONENTS)('from %s has the listed result', (component) => {
+    expect(removeEachFlag(component)).toEqual(RESULTS[component]);
   });
 
   test('tells the terminal if the effect is not simulated', () => {
