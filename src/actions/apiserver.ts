@@ -65,7 +65,7 @@ function addressToTargets<B extends Body>(
 const flagsAction = defineAction('flags', {
   requires: 'kubernetes',
   description:
-    'Changes the flags of the API server `target`, or of all API servers. `set` takes real flag names, and null removes a flag; `audit` replaces the `--audit-policy-file`. The server exits and restarts a second later. It also works for controller managers: the target `controller-manager` or `cloud-controller-manager` means all replicas.',
+    'Changes the flags of API servers or controller managers. Each exits and restarts a second later.',
   example: { set: { 'allow-privileged': 'false' } },
   fields: {
     target: v.optional(name),
@@ -102,8 +102,7 @@ function formatFlagChanges(set: FlagChanges, formatRemoved: (flag: string) => st
 
 const tokensAction = defineAction('tokens', {
   requires: 'kubernetes',
-  description:
-    'Replaces the token `file` of the API server `target`, or of all API servers. A server reads the file only at startup.',
+  description: 'Replaces the token file. An API server reads the file only at startup.',
   example: { file: 'tok-alice,alice,1001' },
   fields: { target: v.optional(name), file: tokenFileSchema },
   acceptsRoleAliases: false,
@@ -120,7 +119,7 @@ const tokensAction = defineAction('tokens', {
 const requestCostsAction = defineAction('requestCosts', {
   requires: 'kubernetes',
   description:
-    "From now on, requests take the API servers' CPU, memory and seats, as with [`cluster.requestCosts`](load.md).",
+    "From now on, requests take the API servers' CPU, memory and seats, as with `cluster.requestCosts`.",
   example: {},
   fields: {},
   dispatch: (_action, context) => turnOnCosts(context),

@@ -85,8 +85,7 @@ const get = defineAction('get', {
 
 const etcdctl = defineAction('etcdctl', {
   requires: 'client',
-  description:
-    'Runs etcdctl on a client, against a member or the `--endpoints` of the command. `command` is the line as typed, with or without `etcdctl`, or an `export` line. Use `etcdutl` for `snapshot restore` and `snapshot status`, which etcd 3.6 removed from etcdctl.',
+  description: 'Runs etcdctl on a client.',
   example: { client: 'c1', member: 'e2', command: 'put y 1 --prev-kv' },
   fields: {
     client: targetSchema,
@@ -119,7 +118,7 @@ const etcdctl = defineAction('etcdctl', {
 const quit = defineAction('quit', {
   requires: 'client',
   description:
-    "Ends a client's processes: its watches and waiting requests end, its connections close and its leases are no longer renewed. With `INT` (Ctrl+C), the client first releases its lock or resigns from its election.",
+    "Ends a client's processes: its watches and waiting requests end, its connections close and its leases are no longer renewed.",
   example: { client: 'c1' },
   fields: {
     client: targetSchema,

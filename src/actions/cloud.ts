@@ -33,8 +33,7 @@ const PAST_OPERATIONS = { stop: 'stopped', start: 'started', delete: 'deleted' }
 
 const machineAction = defineAction('machine', {
   requires: 'cloud',
-  description:
-    "Tells the cloud provider to `stop`, `start` or `delete` a node's machine. `start` creates the machine if it does not exist.",
+  description: "Tells the cloud provider to stop, start or delete a node's machine.",
   example: { target: 'node-a', to: 'delete' },
   fields: { target: name, to: choiceSchema(['stop', 'start', 'delete']) },
   validate: ({ target }, _consistency, kube) =>

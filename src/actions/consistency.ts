@@ -170,8 +170,7 @@ const word = v.pipe(
 
 export const sendAction = defineAction('send', {
   requires: 'lab',
-  description:
-    'Sends one request to `node` in every store of the consistency lab, or only in `lane`: a write if it has a `value`, else a read. `option` applies in the stores that know it. `line` is the etcdctl command that the terminal shows for it.',
+  description: 'Sends one read or write to a node in every store of the consistency lab.',
   example: { node: 'n2', key: 'y', value: '2' },
   fields: {
     node: name,

@@ -24,7 +24,7 @@ export interface ActionDefinition<N extends string, F extends v.ObjectEntries> {
   readonly name: N;
   /** What the run must have. A scenario that uses the action without it is rejected. */
   readonly requires: ActionRequirement;
-  /** One sentence for the scenario format reference. */
+  /** One sentence for the reference. `scenario/reference/actionFields.ts` describes the fields. */
   readonly description: string;
   /**
    * Example fields as written in a scenario. The reference shows them, and tests round-trip them

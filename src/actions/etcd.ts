@@ -212,8 +212,7 @@ const SWITCHABLE_RULES: readonly {
 
 const set = defineAction('set', {
   requires: 'member',
-  description:
-    'Turns a Raft rule on or off, for one member or for all. The members in `restart` are then killed and started again, as a changed flag requires.',
+  description: 'Turns a Raft rule on or off, for one member or for all.',
   example: { rule: 'preVote', to: false, target: 'e2' },
   fields: {
     rule: v.picklist(
@@ -261,7 +260,7 @@ const set = defineAction('set', {
 const electionTimeout = defineAction('electionTimeout', {
   requires: 'member',
   description:
-    'Sets `--election-timeout` on all members, to at least five heartbeat intervals. Real etcd needs a restart for that, which is not simulated.',
+    'Sets `--election-timeout` on all members. Real etcd needs a restart for that, which is not simulated.',
   example: { to: '2s' },
   fields: {
     to: v.pipe(
@@ -290,8 +289,7 @@ const SLOW_DISK_LATENCY = '3s';
 
 const slow = defineAction('slow', {
   requires: 'member',
-  description:
-    'Sets how long each disk write of a member takes. Omit `disk` to restore the normal speed.',
+  description: 'Sets how long each disk write of a member takes.',
   example: { target: 'e1', disk: '300ms' },
   fields: { target: targetSchema, disk: v.optional(v.nullable(positiveDuration), null) },
   members: (action) => [action.target],
@@ -378,8 +376,7 @@ const wipe = defineAction('wipe', {
 
 const startMember = defineAction('startMember', {
   requires: 'member',
-  description:
-    'Starts a stopped member with flags. `clusterState` (`--initial-cluster-state`: `existing` joins, `new` bootstraps) applies to an empty data directory and persists. `forceNewCluster` makes it the only member. `dataDir` selects another directory, which is empty unless a snapshot was restored there.',
+  description: 'Starts a stopped member with flags.',
   example: { target: 'e1', clusterState: 'existing', forceNewCluster: true, dataDir: 'restored' },
   fields: {
     target: targetSchema,

@@ -12,8 +12,7 @@ const MAX_PART_NUMBER = 1_000;
 
 export const openPartAction = defineAction('openPart', {
   requires: 'kubernetes',
-  description:
-    "Turns to the `part` of a guide with this number. With `setup`, it also runs that part's setup. It does nothing outside a guide.",
+  description: 'Turns to a part of a guide. It does nothing outside a guide.',
   example: { part: 2, setup: true },
   fields: {
     part: integer(1, MAX_PART_NUMBER),

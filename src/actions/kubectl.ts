@@ -95,8 +95,7 @@ function formatSelector({ object, selector, first }: ObjectSelectorFields): stri
 
 const apply = defineAction('apply', {
   requires: 'kubernetes',
-  description:
-    'Runs `kubectl apply`: creates or updates objects from manifests. With `serverSide`, the API server merges them and rejects a change to a field that another `manager` owns, unless `force` is set.',
+  description: 'Runs `kubectl apply`: creates or updates objects from manifests.',
   example: {
     objects: [
       { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'mode' }, data: { a: 'b' } },
@@ -154,7 +153,7 @@ function formatManifestNames(objects: readonly Manifest[]): string {
 const remove = defineAction('delete', {
   requires: 'kubernetes',
   description:
-    'Runs `kubectl delete` on one object, or on the objects of a type that match a selector; `first` limits their number. `cascade: orphan` keeps the dependents, and `cascade: foreground` deletes them first.',
+    'Runs `kubectl delete` on one object, or on the objects of a type that match a selector.',
   example: { object: 'pod', selector: 'app=web', first: 1, cascade: 'background' },
   fields: {
     ...objectSelectorFields,
@@ -222,7 +221,7 @@ function isScalable(
 const scale = defineAction('scale', {
   requires: 'kubernetes',
   description:
-    'Runs `kubectl scale` on a Deployment, ReplicaSet, StatefulSet or ReplicationController. Those with `inTurn` run one after another.',
+    'Runs `kubectl scale` on a Deployment, ReplicaSet, StatefulSet or ReplicationController.',
   example: { object: 'deployment/web', replicas: 5, inTurn: true },
   fields: {
     ...objectSelectorFields,
@@ -309,8 +308,7 @@ const save = defineAction('save', {
 
 const edit = defineAction('edit', {
   requires: 'kubernetes',
-  description:
-    'Edits a saved file with a strategic merge patch; `null` removes a field. Nothing is sent to the cluster.',
+  description: 'Edits a saved file. Nothing is sent to the cluster.',
   example: { file: 'ann.yaml', patch: { spec: { replicas: 5 } } },
   fields: {
     file: fileNameSchema,
@@ -513,7 +511,7 @@ const hangup = defineAction('hangup', {
 const flood = defineAction('flood', {
   requires: 'kubernetes',
   description:
-    'Makes a number of `callers` read `path` concurrently, each `rounds` times in a row. After a 429 they wait for `Retry-After`. Without `by` they act as the controller manager, because the administrator is exempt from all limits. With a `weight`, each caller stands for that many, and [requests cost something](load.md) from then on.',
+    'Makes many callers read from the API server at the same time. After a 429 they wait for `Retry-After`.',
   example: { callers: 20, rounds: 2 },
   fields: {
     callers: integer(1, 1_000),
@@ -545,8 +543,7 @@ const fileTextSchema = v.pipe(v.string('write a string'), v.maxLength(4_000_000)
 
 const consoleLine = defineAction('kubectl', {
   requires: 'kubernetes',
-  description:
-    "Runs a line in the terminal. `files` maps paths to contents, which later commands can also read; `stdin` is the input of `-f -`; `member` is where the workstation's etcdctl connects; `newShell` first leaves any node and forgets aliases and functions; `reveals` lets `orrery why` answer in a lab that is no homework.",
+  description: 'Runs a line in the terminal.',
   example: { command: 'kubectl get pods -o wide' },
   fields: {
     command: v.pipe(v.string('write a line such as kubectl get pods'), v.maxLength(16_384)),

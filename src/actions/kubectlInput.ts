@@ -13,7 +13,7 @@ const editSchema = v.strictObject({
 export const inputAction = defineAction('input', {
   requires: 'kubernetes',
   description:
-    'Types lines of `text`, or presses a `key`, in the `exec -i` or `attach` session of the latest console line. With `request`, the input goes unchanged to the stream of that request. `edits` closes the editor of `vi`, `nano` or `kubectl edit` and saves these changes, if there are any.',
+    'Types into the `exec -i` or `attach` session of the latest console line, or closes its editor.',
   example: { text: 'ls /etc' },
   fields: {
     text: v.optional(v.pipe(v.string('write a line such as ls /etc'), v.maxLength(4_000_000))),

@@ -88,8 +88,7 @@ const booleanFlag = v.optional(v.boolean('write true or false'), false);
 
 const drain = defineAction('drain', {
   requires: 'kubernetes',
-  description:
-    'Runs `kubectl drain`: cordons a node and evicts its pods. An eviction that a PodDisruptionBudget rejects is retried every 5 s for `timeout` seconds (0 means forever). Pods without a controller need `force`.',
+  description: 'Runs `kubectl drain`: cordons a node and evicts its pods.',
   example: { node: 'node-a', ignoreDaemonSets: true, deleteEmptyDirData: true, timeout: 60 },
   fields: {
     node: nodeNameSchema,
@@ -144,7 +143,7 @@ function defineNodeMarkAction<const N extends 'label' | 'taint'>(
   const change = v.pipe(v.string(help), v.maxLength(400), v.regex(pattern, help));
   return defineAction(name, {
     requires: 'kubernetes',
-    description: `Runs \`kubectl ${name} node\`: adds ${name}s to a node. \`${removeExample}\` removes one.`,
+    description: `Runs \`kubectl ${name} node\`: adds or removes ${name}s.`,
     example: { node: 'node-a', changes: [addExample] },
     fields: {
       node: nodeNameSchema,

@@ -56,7 +56,7 @@ const tokenSchema = (help: string) => v.pipe(v.string(help), v.regex(/^[!-~]{1,3
 const setImage = defineAction('setImage', {
   requires: 'kubernetes',
   description:
-    'Runs `kubectl set image`, which starts a rollout of a Deployment, StatefulSet or DaemonSet. Without `container`, every container gets the image.',
+    'Runs `kubectl set image`, which starts a rollout of a Deployment, StatefulSet or DaemonSet.',
   example: { object: 'deployment/web', image: 'nginx:1.28' },
   fields: {
     ...workloadFields,
@@ -92,8 +92,7 @@ const setImage = defineAction('setImage', {
 
 const rollBack = defineAction('rollBack', {
   requires: 'kubernetes',
-  description:
-    'Runs `kubectl rollout undo`: rolls a Deployment, StatefulSet or DaemonSet back to the previous revision, or to `toRevision`.',
+  description: 'Runs `kubectl rollout undo`: rolls a Deployment, StatefulSet or DaemonSet back.',
   example: { object: 'deployment/web', toRevision: 1 },
   fields: { ...workloadFields, toRevision: v.optional(integer(0, 10_000), 0) },
   dispatch: ({ toRevision, ...rest }) =>
@@ -123,8 +122,7 @@ const rollBack = defineAction('rollBack', {
 
 const expose = defineAction('expose', {
   requires: 'kubernetes',
-  description:
-    'Runs `kubectl expose`: creates a Service for a Deployment, ReplicaSet or pod. `service` defaults to the name of the object, and `port` to the container ports.',
+  description: 'Runs `kubectl expose`: creates a Service for a Deployment, ReplicaSet or pod.',
   example: { object: 'deployment/web', port: 80, type: 'LoadBalancer', service: 'shop' },
   fields: {
     ...workloadFields,

@@ -33,7 +33,7 @@ const powerLabels = {
 
 const powerAction = defineAction('power', {
   requires: 'kubernetes',
-  description: 'Powers all nodes in a zone off or on. `powerCut` is as in `crash`.',
+  description: 'Powers all nodes in a zone off or on.',
   example: { zone: 'a', to: 'off', powerCut: true },
   fields: {
     zone: name,
@@ -110,8 +110,7 @@ const POD_HELP = 'write the name of a pod, or a label such as app=web';
 
 const podFaultAction = defineAction('afflict', {
   requires: 'kubernetes',
-  description:
-    'Injects a fault into a pod, or into all pods that currently have a label: `startSlowly`, `crash`, `hang`, `leak`, `fillDisk` or `recover`.',
+  description: 'Injects a fault into a pod, or into all pods that currently have a label.',
   example: { pod: 'app=web', to: 'crash' },
   fields: {
     pod: v.pipe(v.string(POD_HELP), v.regex(/^([a-z0-9.-]+|[\w./-]+=[\w.-]+)$/, POD_HELP)),
@@ -173,8 +172,7 @@ const LEAVES_HELP = 'write a quantity such as 50Mi, or all';
 
 const fillAction = defineAction('fill', {
   requires: 'kubernetes',
-  description:
-    'Fills the `disk` or `memory` of a node from outside its pods. `leaves` is the amount that stays free; `leaves: all` undoes the action.',
+  description: 'Fills the disk or the memory of a node from outside its pods.',
   example: { target: 'node-a', what: 'disk' },
   fields: {
     target: name,

@@ -95,7 +95,7 @@ function getManifestActions({
 const editFile = defineAction('editFile', {
   requires: 'machine',
   description:
-    'Changes the file `path` on a `node`, or on all of the `control-plane`: writes `text`, changes each `replace` to `with`, or does one of `moveTo`, `remove` and `expire` (its certificate). It needs `cluster.controlPlane`.',
+    'Writes, changes, moves or removes a file on a node, or lets its certificate expire. It needs `cluster.controlPlane`.',
   example: { node: 'cp-1', path: `${MANIFESTS_FOLDER}/etcd.yaml`, moveTo: '/root/etcd.yaml' },
   fields: {
     node: name,
@@ -144,8 +144,7 @@ function formatSystemctl(action: { node: string; verb: string; unit: string }): 
 
 const systemctl = defineAction('systemctl', {
   requires: 'machine',
-  description:
-    'Applies a `verb` of systemctl to the `unit` kubelet or containerd of a `node`, or of all of the `control-plane`. It needs `cluster.controlPlane`.',
+  description: 'Runs systemctl on a node. It needs `cluster.controlPlane`.',
   example: { node: 'node-a', verb: 'stop' },
   fields: {
     node: name,

@@ -19,8 +19,7 @@ import {
 
 const partition = defineAction('partition', {
   requires: 'network',
-  description:
-    'Partitions the network: two machines can communicate only if they share a group. A machine in two groups is a bridge.',
+  description: 'Partitions the network: two machines can communicate only if they share a group.',
   example: { groups: [['e1'], ['e2', 'e3']] },
   fields: {
     groups: v.pipe(
@@ -265,8 +264,7 @@ const distance = defineAction('distance', {
 
 const network = defineAction('network', {
   requires: 'network',
-  description:
-    'Changes the settings of all links, and discards the settings of individual links. With `between`, it changes only the links among those machines.',
+  description: 'Changes the settings of all links, and discards the settings of individual links.',
   example: { latency: '20ms', jitter: '5ms', loss: 0.1, duplicate: 0, reorder: false },
   fields: {
     ...linkQualityFields,

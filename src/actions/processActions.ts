@@ -100,8 +100,7 @@ const resume = defineAction('resume', {
 
 const crash = defineAction('crash', {
   requires: 'process',
-  description:
-    'Stops a process: immediately with `KILL`, or after it transfers its leadership with `TERM`. What a killed process has sent is still retransmitted; with `powerCut`, it is not.',
+  description: 'Stops a process.',
   example: { target: 'leader', signal: 'TERM' },
   fields: {
     target: targetSchema,

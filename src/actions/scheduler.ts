@@ -20,7 +20,7 @@ import { defineAction } from './definition';
 const reconfigureAction = defineAction('reconfigure', {
   requires: 'kubernetes',
   description:
-    'Changes the scoring of a scheduler `profile` (the first by default): plugin `weights`, the `strategy` of NodeResourcesFit, or a CEL `expression`. The scheduler releases its lease, exits and restarts a second later.',
+    'Changes the scoring of a scheduler profile. The scheduler releases its lease, exits and restarts a second later.',
   example: { weights: { NodeAffinity: 5 }, strategy: 'MostAllocated' },
   fields: {
     target: v.optional(name, 'scheduler'),

@@ -28,8 +28,7 @@ const phrases = {
 
 export const trafficAction = defineAction('traffic', {
   requires: 'kubernetes',
-  description:
-    'Sends `rate` HTTP requests a second to a Service, from clients on every node or on the node `from`. Each stands for `weight` requests. The default `port` is its first. `rate: 0` stops them.',
+  description: 'Sends a steady load of HTTP requests to a Service.',
   example: { service: 'web', rate: 5 },
   fields: {
     service: objectName,

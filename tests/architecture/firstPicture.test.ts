@@ -19,3 +19,15 @@ test("a run's first picture does not wait for the schemas of actions and scenari
   expect(reached).toContain('src/features/tools/console/consoleController.ts');
   expect([...reached].filter((file) => modules.get(file)?.includes("from 'valibot'"))).toEqual([]);
 });
+
+test("only the builder's hints load the descriptions of the scenario format, and lazily", () => {
+  const hints = 'src/features/teaching/builder/fieldHints.ts';
+  const isDescription = (file: string) =>
+    /^src\/scenario\/(reference\/|run\/pathDescriptions)/.test(file);
+  const listImporters = (isTarget: (file: string) => boolean, includeDynamic: boolean) =>
+    [...buildImportGraph(modules, { includeDynamic })]
+      .filter(([file, targets]) => !isTarget(file) && targets.some(isTarget))
+      .map(([file]) => file);
+  expect(listImporters(isDescription, true)).toEqual([hints]);
+  expect(listImporters((file) => file === hints, false)).toEqual([]);
+});

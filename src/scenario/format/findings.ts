@@ -11,7 +11,7 @@ export function createFinding(path: DocumentPath, message: string, fix: string):
 }
 
 /** The internals of a valibot schema, used to list the fields and alternatives at a path. */
-interface SchemaNode {
+export interface SchemaNode {
   readonly type: string;
   readonly pipe?: readonly SchemaNode[];
   readonly entries?: Readonly<Record<string, SchemaNode>>;
@@ -20,12 +20,18 @@ interface SchemaNode {
   readonly item?: SchemaNode;
   readonly value?: SchemaNode;
   readonly literal?: unknown;
+  readonly default?: unknown;
+  readonly requirement?: unknown;
 }
 /**
  * Returns all schemas that a value at `path` may match. `root` resolves variants along the path,
  * such as an action's `do`.
  */
-function getSchemasAt(schema: v.GenericSchema, path: DocumentPath, root: unknown): SchemaNode[] {
+export function getSchemasAt(
+  schema: v.GenericSchema,
+  path: DocumentPath,
+  root: unknown,
+): SchemaNode[] {
   // Every valibot schema has a `type`; the other fields are optional.
   let shapes = unwrapAlternatives(schema as unknown as SchemaNode);
   let value = root;
@@ -67,7 +73,7 @@ function selectVariant(shapes: readonly SchemaNode[], value: unknown): SchemaNod
 }
 
 /** Returns the schemas inside optional, nullable, union and variant. */
-function unwrapAlternatives(shape: SchemaNode): SchemaNode[] {
+export function unwrapAlternatives(shape: SchemaNode): SchemaNode[] {
   if (shape.wrapped !== undefined) return unwrapAlternatives(shape.wrapped);
   // A shorthand is expanded first, so use the fields of its long form.
   const longForm = shape.type === 'unknown' && shape.pipe?.find(({ entries }) => entries);

@@ -166,7 +166,7 @@ export interface PathCheck {
   readonly every?: boolean;
 }
 
-/** The forms that only goals have. See docs/scenario/labs.md. */
+/** The forms that only goals have. See docs/scenario/fields.md#checks. */
 export interface ValueCheck extends PathCheck {
   /** Checks that one value must meet together. Their paths start at that value. */
   readonly where?: readonly GoalCheck[];

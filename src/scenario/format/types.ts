@@ -228,7 +228,7 @@ export type LessonComponent =
   | 'node'
   | 'cluster';
 
-/** Has one of `object`, `command`, `action` and `store`. See docs/scenario/real-cluster.md. */
+/** Has one of `object`, `command`, `action` and `store`. See docs/scenario/fields.md. */
 export interface RealItem {
   /** `TYPE/NAME`, or `TYPE` for the first object that matches `selector`. */
   readonly object?: string;

@@ -128,8 +128,8 @@ it('a loopback address is recognized as local', () => {
 
 describe('the complete lesson in the format reference', () => {
   const text =
-    /A complete lesson[^`]*```yaml\n([^`]*)/.exec(
-      readFileSync('docs/scenario/lessons.md', 'utf8'),
+    /a complete lesson[^`]*```yaml\n([^`]*)/.exec(
+      readFileSync('docs/scenario/fields.md', 'utf8'),
     )?.[1] ?? '';
 
   it('has scenes in one language, and one step number for a question and its answer', () => {

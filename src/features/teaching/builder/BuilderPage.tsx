@@ -49,6 +49,7 @@ import { applyDraftChanges, type DraftChange, findStepAtOffset, parseDraft } fro
 import { getLabTemplate } from './labTemplate';
 import { usePreview } from './preview';
 import { LessonBox, SidePane } from './SidePane';
+import { useFieldHints } from './useFieldHints';
 
 /** Detects a lesson by its top-level key, which works even while the YAML is invalid. */
 const LESSON_KEY_PATTERN = /^(?:\s*"lesson"|lesson)\s*:/m;
@@ -118,6 +119,7 @@ function DraftEditor({ draft, hasLesson, hasLab }: DraftEditorProps) {
   const { name, text } = draft;
   const draftKey = useDrafts((state) => state.draftKey);
   const editor = useRef<YamlEditorHandle>(null);
+  const getFieldHint = useFieldHints();
   const [rejectedDraft, setRejectedDraft] = useState<Draft | null>(null);
   const draftDocument = useMemo(() => parseDraft(text), [text]);
   // Validation is deferred so that it does not block typing.
@@ -227,6 +229,7 @@ function DraftEditor({ draft, hasLesson, hasLab }: DraftEditorProps) {
             value={text}
             label={labels.text}
             problems={diagnostics}
+            hover={getFieldHint}
             stateKey={editorState}
             onChange={(editedText) => saveDraft({ name, text: editedText })}
             onCursor={(editedText, at) => preview?.goTo(findStepAtOffset(editedText, at))}

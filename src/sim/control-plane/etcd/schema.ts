@@ -28,7 +28,6 @@ const members = v.pipe(
     typeof value === 'number' ? Array.from({ length: value }, (_, i) => `e${i + 1}`) : value,
   ),
   v.check((names) => new Set(names).size === names.length, 'give every member a unique name'),
-  v.description('The voting members: their number (they are named e1, e2, …), or a list of names.'),
 );
 
 const VERSION_HELP = 'write etcd 3.4 or a later release, such as 3.6.8';

@@ -1,20 +1,37 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { toJsonSchema } from '@valibot/to-json-schema';
 import { describe, expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import type { AnyActionDefinition } from '../../../../src/actions/definition';
 import { ACTIONS } from '../../../../src/actions/registry';
-import { FIGURES } from '../../../../src/scenario/format/figures';
 import { documentSchema } from '../../../../src/scenario/format/schema';
 import { readDocument } from '../../../../src/scenario/read/readDocument';
 import { parseScenario } from '../../../../src/scenario/read/yaml';
+import { formatActions } from '../../../../tools/codegen/reference/actionSections';
+import { formatJsonSchema } from '../../../../tools/codegen/reference/jsonSchema';
+import { fillPage, REQUIRED_MARKERS } from '../../../../tools/codegen/reference/pages';
 
 const REFERENCE = 'docs/scenario';
-const examples = readdirSync(REFERENCE).flatMap((page) =>
-  [...readFileSync(`${REFERENCE}/${page}`, 'utf8').matchAll(/```yaml\n(.*?)```/gs)].map(
-    ([, text = ''], i) => ({ page, number: i + 1, text }),
+/** Examples that the reference does not show. */
+const EXAMPLES = 'tests/unit/scenario/format/examples';
+const pages = readPages(REFERENCE);
+const examples = [
+  ...pages.flatMap(({ page, text: markdown }) =>
+    [...markdown.matchAll(/```yaml\n(.*?)```/gs)].map(([, text = ''], i) => ({
+      page,
+      number: i + 1,
+      text,
+    })),
   ),
-);
+  ...readPages(EXAMPLES).map((example) => ({ ...example, number: 1 })),
+];
+
+function readPages(folder: string) {
+  return readdirSync(folder).map((page) => ({
+    page,
+    text: readFileSync(`${folder}/${page}`, 'utf8'),
+  }));
+}
+
 /** The failure message for a generated file that is out of date. */
 const UPDATE_HINT =
   'actions, fields, panels or figures have changed; to regenerate, run: UPDATE=1 npx vitest run tests/unit/scenario/format/format.test.ts';
@@ -43,71 +60,23 @@ describe('the reference', () => {
     expect('findings' in read ? read.findings : []).toEqual([]);
   });
 
-  test('shows every field of the format', () => {
-    const shown = [...examples.map(({ text }) => text), formatActionTable()].join('\n');
+  test('has an example of every field of the format', () => {
+    const shown = [...examples.map(({ text }) => text), formatActions()].join('\n');
     const missing = [...collectFieldNames(documentSchema)].filter(
       (field) => !new RegExp(`(^|[\\s{,])${field}:`, 'm').test(shown),
     );
-    expect(missing, 'fields without an example in the reference').toEqual([]);
+    expect(missing, `fields without an example in the reference or in ${EXAMPLES}`).toEqual([]);
   });
 
-  test('shows every action as its definition describes it', () => {
-    expectGeneratedSection('actions', formatActionTable());
+  test.each(pages)('$page is up to date', ({ page, text }) => {
+    expectGenerated(`${REFERENCE}/${page}`, fillPage(text));
   });
 
-  test('lists the layers of every figure', () => {
-    expectGeneratedSection('figures', formatFigureTable());
+  test('has a place for every generated part', () => {
+    const all = pages.map(({ text }) => text).join('\n');
+    expect(REQUIRED_MARKERS.filter((marker) => !all.includes(marker))).toEqual([]);
   });
 });
-
-/** Checks the text between `<!-- NAME: … -->` and `<!-- /NAME -->` on the page of that name. */
-function expectGeneratedSection(name: string, text: string): void {
-  const file = `${REFERENCE}/${name}.md`;
-  const page = readFileSync(file, 'utf8');
-  const section = new RegExp(`(<!-- ${name}: [^\\n]* -->\\n).*?(<!-- /${name} -->)`, 's');
-  expect(page).toMatch(section);
-  expectGenerated(
-    file,
-    page.replace(section, (_all, head, foot) => `${head}\n${text}\n\n${foot}`),
-  );
-}
-
-function formatActionTable(): string {
-  return formatTable(
-    ['Action', 'Description', 'Example'],
-    (ACTIONS as readonly AnyActionDefinition[]).map(({ name, description, example }) => [
-      formatCode([name]),
-      description,
-      formatCode([toFlowYaml({ do: name, ...example })]),
-    ]),
-  );
-}
-
-function formatFigureTable(): string {
-  return formatTable(
-    ['Figure', 'Default layers', 'Other layers'],
-    FIGURES.map(({ name, layers, defaultLayers }) => {
-      const defaults: readonly string[] = defaultLayers ?? layers.slice(0, 1);
-      const others = layers.filter((layer) => !defaults.includes(layer));
-      return [[name], defaults, others].map(formatCode);
-    }),
-  );
-}
-
-function formatTable(headings: readonly string[], rows: readonly (readonly string[])[]): string {
-  return [headings, headings.map(() => '---'), ...rows]
-    .map((cells) => `| ${cells.join(' | ')} |`)
-    .join('\n');
-}
-
-function formatCode(items: readonly string[]): string {
-  return items.map((item) => `\`${item}\``).join(', ');
-}
-
-/** Formats a value as one line of YAML. */
-function toFlowYaml(value: object): string {
-  return stringify(value, { collectionStyle: 'flow', lineWidth: 0 }).trim();
-}
 
 /** Collects the names of all fields anywhere in a schema. */
 function collectFieldNames(
@@ -135,9 +104,7 @@ function collectFieldNames(
 }
 
 test('the published JSON Schema is up to date', () => {
-  const schema = toJsonSchema(documentSchema, { typeMode: 'input', errorMode: 'ignore' });
-  const text = `${JSON.stringify({ $id: 'orrery-v1.json', title: 'Orrery scenario, orrery/v1', ...schema })}\n`;
-  expectGenerated('public/schema/orrery-v1.json', text);
+  expectGenerated('public/schema/orrery-v1.json', formatJsonSchema());
 });
 
 /** Documents in past forms of the format; each shows what was new. Never edit one; add another. */

@@ -175,7 +175,7 @@ test('a level is homework like any lab, with personal names and without a ticket
 });
 
 test("the reference's example is solved by its solution", async () => {
-  const page = readFileSync('docs/scenario/labs.md', 'utf8');
+  const page = readFileSync('docs/scenario/fields.md', 'utf8');
   const [, example = ''] = /## Levels.*?```yaml\n(.*?)```/s.exec(page) ?? [];
   const { checker, lab } = await openLevelText(toLabText(example));
   expect(await checker.judge({ actions: lab.solution })).toMatchObject({ passed: true });

@@ -1,6 +1,6 @@
 /**
  * Outcome paths whose key is a question about the stored objects, such as `select` and `can`.
- * See docs/scenario/expectations.md.
+ * See docs/scenario/fields.md#paths.
  */
 
 import { createLookup } from '../../../base/kernel/lookup';

@@ -292,9 +292,8 @@ describe('webhooks', () => {
 
   it('can block their own pods, as in the documented example', () => {
     const [, text = ''] =
-      /## Webhooks.*?```yaml\n(.*?)```/s.exec(
-        readFileSync('docs/scenario/kubernetes.md', 'utf8'),
-      ) ?? [];
+      /## Webhooks.*?```yaml\n(.*?)```/s.exec(readFileSync('docs/scenario/fields.md', 'utf8')) ??
+      [];
     const cluster = new KubeCluster({ ...parse(text), ready: 14 });
     const pods = () =>
       cluster

@@ -250,8 +250,10 @@ test("a managed server's limits are rejected for one on a node", () => {
 });
 
 test("the reference's example overloads the server until the agent's interval is longer", () => {
-  const page = readFileSync('docs/scenario/load.md', 'utf8');
-  const { cluster, objects, timeline } = parse(/```yaml\n(.*?)```/s.exec(page)?.[1] ?? '');
+  const page = readFileSync('docs/scenario/fields.md', 'utf8');
+  const { cluster, objects, timeline } = parse(
+    /## Request costs.*?```yaml\n(.*?)```/s.exec(page)?.[1] ?? '',
+  );
   const running = new KubeCluster({ cluster, objects, ready: 40 });
   expect(listNotes(running, 'turnedAway').length).toBeGreaterThan(0);
   expect(timeline[0].command).toContain('INTERVAL=1h');

@@ -1,4 +1,4 @@
-/** The requests that an image's program sends to the API server (docs/scenario/load.md). */
+/** The requests that an image's program sends to the API server (docs/scenario/fields.md). */
 
 import { expect, test } from 'vitest';
 import type { ApiRequest } from '../../../../../src/sim/kube/api/api';

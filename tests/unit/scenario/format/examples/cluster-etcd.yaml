@@ -1,0 +1,1 @@
+etcdVersion: 3.6.8
