@@ -32,6 +32,7 @@ const PICTURES = {
   ...inBothLanguages('partition', { ...LIVE_PAGE, prepare: showIsolatedLeader }),
   ...inBothLanguages('pacelc', { ...LIVE_PAGE, prepare: showStaleRead }),
   ...inBothLanguages('placement', { ...LIVE_PAGE, prepare: showPlacement }),
+  ...inBothLanguages('failures', { width: 1280, height: 720, prepare: showFailureTable }),
   ...inBothLanguages('compare', { width: 1366, height: 720, prepare: showNodeOutage }),
   ...inBothLanguages('notes', { width: 1366, height: 870, prepare: showClaim }),
   map: { width: 1366, height: 768, prepare: showCommandSteps },
@@ -125,6 +126,16 @@ async function showStaleRead(page, site) {
 async function showPlacement(page, site) {
   await openLivePicture(page, site, 'try-placement');
   await touch(page, 'add-pod', 2);
+}
+
+async function showFailureTable(page, site) {
+  await page.goto(`${site}#/failures`);
+  await page.getByRole('button', { name: /^(Show all|모두 보기)$/ }).click();
+  await page
+    .locator('[data-cell]:is([data-state="hidden"], [data-state="computing"])')
+    .first()
+    .waitFor({ state: 'detached' });
+  await page.mouse.move(0, 0);
 }
 
 /** Switches a node off, and waits until Compare has paused at the consequence. */
