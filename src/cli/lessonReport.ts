@@ -80,11 +80,12 @@ function formatQuestion(
   if (question.kind === 'choice')
     return [
       heading,
-      ...question.options.map(({ text, because }, i) =>
-        answer?.kind === 'choice' && answer.option === i
-          ? `  ✓ ${render(text, facts)}  ${explanation}`
-          : `  ✕ ${render(text, facts)}  (${render(because ?? question.because, facts)})`,
-      ),
+      ...question.options.map(({ text, because }, i) => {
+        if (answer?.kind === 'choice' && answer.option === i)
+          return `  ✓ ${render(text, facts)}  ${explanation}`;
+        const reason = render(because ?? question.because, facts);
+        return `  ✕ ${render(text, facts)}${reason && `  (${reason})`}`;
+      }),
     ];
   let value = 'no answer';
   if (answer?.kind === 'entity') value = answer.entity;

@@ -79,6 +79,17 @@ describe.each([
     expect(output).toContain('✕ member: e3, time: later, groups: changed');
   });
 
+  test('a wrong option without a reason is reported without parentheses', async () => {
+    let output = '';
+    const write = (chunk: string) => {
+      output += chunk;
+    };
+    const text = LESSON_TEMPLATE[lang].replace(/^ *because: .*\n/gm, '');
+    await runSimCommand(['-', '--lesson', lang], { out: write, err: write, readStdin: () => text });
+    expect(output).toMatch(/^ *✕ [^()]+$/m);
+    expect(output).not.toContain('()');
+  });
+
   test('mentions only actions, paths and layers that exist', () => {
     const all = (pattern: RegExp) => [...guide.matchAll(pattern)].map(([, item]) => item);
     const [actions, paths] = [all(/\| `(do: .*?)`/g), all(/^\| `(\w+\.[\w.]+)`/gm)];
