@@ -294,6 +294,7 @@ export const CAPTIONS = {
   'checks/quota.1': [stores('demo', false), stores('shop', false), stores('copy', false)],
   'checks/quota.3': [stores('demo', false), stores('shop', true), stores('copy', true)],
   'filtering/resource.cpu': LACKS_DISK,
+  'filtering/resource.none': LACKS_DISK,
   'filtering/resource.memory': LACKS_DISK,
   'filtering/resource.disk': [
     { path: `${POD}/train.spec.nodeName`, equals: 'new-node' },
