@@ -94,6 +94,12 @@ function layoutCount(
     const place = findPlace(mark.width, mark.height);
     return place ? moveTo(mark, getCenter(place)) : [];
   });
+  if (alone.length === 0 && !isStage) {
+    // A side without room has its count anywhere, with the names of its members.
+    const named = label(`${names.join(', ')}: ${short}`);
+    const places = listPlaces(named, centers, bounds);
+    return space.placeFirst(places.map((place) => moveTo(named, getCenter(place))));
+  }
   const text = describeCount(context, names, needed, borders);
   if (text === undefined) return space.placeAll(alone.slice(0, 1));
   const note = createLabelMark(
@@ -157,22 +163,24 @@ const findCountPlace = memoizeByValue(
     taken: Area[],
   ): Area | undefined => {
     const { isFree } = createFreeSpace(bounds, taken);
-    const toPlace = (across: number, down: number): Area =>
-      area(
-        across * (bounds.width - size.width),
-        down * (bounds.height - size.height),
-        size.width,
-        size.height,
-      );
     const usual = cross([0.7, 0.62, 0.98, 0.2, 0.4], [0.01, 0.99, 0.5], (down, across) =>
-      toPlace(across, down),
+      toPlace(size, bounds, across, down),
     ).find(isFree);
     const isOnSide = (box: Area) =>
       side.some((member) => findBorderCrossing(getCenter(box), member, borders) === null);
     if (borders.length === 0 || (usual && isOnSide(usual))) return usual;
-    const nearestFirst = sort(cross(GRID, GRID, toPlace), (box) =>
-      Math.max(...side.map((member) => getDistance(getCenter(box), member))),
-    );
-    return nearestFirst.find((box) => isFree(box) && isOnSide(box));
+    return listPlaces(size, side, bounds).find((box) => isFree(box) && isOnSide(box));
   },
 );
+
+/** The places of the grid, those nearest to the side's members first. */
+function listPlaces(size: Size, side: readonly Point[], bounds: Area): Area[] {
+  const places = cross(GRID, GRID, (across, down) => toPlace(size, bounds, across, down));
+  return sort(places, (box) =>
+    Math.max(...side.map((member) => getDistance(getCenter(box), member))),
+  );
+}
+
+function toPlace({ width, height }: Size, bounds: Area, across: number, down: number): Area {
+  return area(across * (bounds.width - width), down * (bounds.height - height), width, height);
+}
