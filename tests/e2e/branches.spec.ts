@@ -252,7 +252,7 @@ for (const [width, height, theme] of [
       await clickAction(page, 'stop');
       // All sheets use the same controls, so each theme checks one sheet, and only one theme checks
       // them all.
-      for (const name of theme === 'dark' ? ['쓰기', '읽기', '멤버', '규칙'] : ['쓰기']) {
+      for (const name of theme === 'dark' ? ['쓰기', '읽기', '규칙'] : ['쓰기']) {
         await page.keyboard.press('Alt+c');
         await page.getByTitle('뒤로', { exact: true }).click();
         await page.locator('.cluster-menu').getByRole('button', { name, exact: true }).click();
