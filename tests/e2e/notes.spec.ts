@@ -115,7 +115,7 @@ test('Show me compares two runs, to their ends and without their goals', async (
 test('a figure shows the notes’ own captions, at rest and for another value', async ({ page }) => {
   await openNotes(page, '/filtering?lang=en');
   await expect(page.locator('#filtering .notes-caption')).toContainText('has CPUs to spare');
-  await getChoice(page, 'filtering', 'resource/2').click();
+  await getChoice(page, 'filtering', 'resource/3').click();
   await expect(getOutcome(page, 'filtering')).toContainText('It is feasible');
 });
 
