@@ -1,16 +1,16 @@
 import { useEffect, useRef } from 'react';
 import type { HoverInfo } from '../../../components/YamlEditor';
+import { lazyImport } from '../../../hooks/lazyModule';
 
 type GetHint = (text: string, at: number) => HoverInfo | null;
 
-/**
- * Loads the editor's hints once the builder is open. `lazyImport` would also prefetch them for
- * users who never open it.
- */
+const loadFieldHints = lazyImport(() => import('./fieldHints'));
+
+/** Loads the editor's hints once the builder is open. */
 export function useFieldHints(): GetHint {
   const getHint = useRef<GetHint>(null);
   useEffect(() => {
-    import('./fieldHints').then(
+    loadFieldHints().then(
       ({ getFieldHint }) => {
         getHint.current = getFieldHint;
       },
