@@ -1,4 +1,10 @@
-/** Lists what differs between two runs, the most important difference first. */
+/**
+ * Lists what differs between two runs, the most important difference first.
+ *
+ * The highest `importance` wins, with a bonus if the picture on screen shows it. A temporary
+ * difference of under 15 s has its `transientImportance` instead. What an action itself changes,
+ * such as a taint, comes last.
+ */
 
 import type { Action } from '../../actions/registry';
 import { getName } from '../../diagnosis/instances';

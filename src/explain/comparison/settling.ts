@@ -1,4 +1,13 @@
-/** Follows a throwaway fork of a run, until it is not expected to change any more. */
+/**
+ * Follows a throwaway fork of a run, until it is not expected to change any more.
+ *
+ * After the last action and every known countdown, no aspect's value may change for 20 s, or 8 s
+ * without Kubernetes. Backoffs and CronJobs never end, so only their first wait counts. Following
+ * stops 15 minutes after the last action (1 minute without Kubernetes), or after 60,000 more
+ * events. A countdown that ends later is not awaited, nor is a scenario's action more than 15
+ * minutes after the user's. If that leaves the result open, the sentence says how long was
+ * compared.
+ */
 
 import { readStatus } from '../../diagnosis/clusterStatus';
 import { readEtcdStatus } from '../../diagnosis/etcd/etcdStatus';

@@ -2,6 +2,9 @@
  * A stored start is the first seconds of a cluster's simulation, computed at build time so that the
  * browser can continue from there instead of computing them. This file decides whether a run (a
  * scenario, a seed and the user's actions) can use a stored start. See ../README.md.
+ *
+ * A start holds all of its events, because the timeline, the transcript and "Why?" read a run from
+ * its first one.
  */
 
 import type { RunInput } from '../../scenario/format/types';

@@ -1,4 +1,15 @@
-/** The runs of a comparison. They follow the viewed run's cursor, and only this object holds them. */
+/**
+ * The runs of a comparison. They follow the viewed run's cursor, and only this object holds them.
+ *
+ * A lesson's later actions would blur the difference, so both sides leave out its timeline after
+ * `scriptEnd`. In a what-if, the first action already has that time. Anywhere else in a lesson,
+ * both sides are new forks and the viewed run only supplies the clock, so its link and undo stay as
+ * they were.
+ *
+ * A lesson may stop its users so that it can count their requests. The first action then has
+ * `keepsUsers`, and they call again on both sides. `scriptEnd` is never inside a pause that the
+ * lesson itself ends.
+ */
 
 import type { RunDifference } from '../../explain/comparison/types';
 import { loadChangeMarker } from '../../explain/standing-changes/changeMarker';

@@ -1,4 +1,13 @@
-/** Depth-first search for a legal order of a history's operations. */
+/**
+ * Depth-first search for a legal order of a history's operations.
+ *
+ * The search uses four reductions, which are tested against enumeration:
+ * - An observation that fits is taken immediately. Observations are reads, failed cas operations,
+ *   and cas operations that write the value that they found.
+ * - Unanswered writes whose value no operation needs are dropped; see encoding.ts.
+ * - Among unanswered operations with the same effect, only the earliest remaining one is tried.
+ * - A value is not overwritten if it is still needed and no remaining operation can write it.
+ */
 
 import {
   assignLinearizationPoints,

@@ -1,6 +1,13 @@
 /**
  * Per-record timeline consistency, as in PNUTS: a master numbers the versions, and replicas apply
  * them in order.
+ *
+ * Simplified:
+ * - All records share one master, whose log replaces the message broker. Writes sync concurrently.
+ * - A client remembers one version across all records, so a critical read may demand too much.
+ * - A forced takeover needs no majority, so a partition forks the timeline, and healing drops one
+ *   branch.
+ * - There is no test-and-set, orderly transfer, tablet, scan or merging of branches.
  */
 
 import { AppendList } from '../../base/kernel/appendList';

@@ -1,6 +1,12 @@
 /**
  * Generated names and UIDs. Saved commands contain them, so these functions must return the same
  * values in every later engine.
+ *
+ * A name follows from the seed, the resource, the namespace, the prefix and the number of earlier
+ * objects with that prefix, so a saved `kubectl delete pod web-…` finds its pod whatever else has
+ * happened in the run. An object counts once it is sent to etcd, and all servers share the counts
+ * across restarts. UIDs are counted likewise, and determine token volumes, Service addresses and
+ * node ports.
  */
 
 import { randomInteger, randomUint32 } from '../../base/kernel/random';

@@ -2,6 +2,11 @@
  * Handles a host that runs low on memory or disk: the eviction manager (pkg/kubelet/eviction,
  * eviction_manager.go and helpers.go), and the kernel's OOM killer when eviction comes too late.
  * This module decides; pod workers terminate the pods.
+ *
+ * Simplified: Nothing is reserved or used by the system. Images and containers share one disk, and
+ * no write or pull fails for lack of space. A container's writes are freed when it ends, and unused
+ * images are removed regardless of age. The host's total memory is enforced only while the kubelet
+ * runs.
  */
 
 import { sumBy } from '../../base/kernel/lists';

@@ -1,6 +1,9 @@
 /**
  * Mounts a pod's volumes and resolves the ConfigMaps and Secrets that it needs. The kubelet watches
  * exactly those that its own pods reference (pkg/kubelet/util/manager/watch_based_manager.go).
+ *
+ * Simplified: Projected volumes have no `..data` links, and their token and CA are read from etcd.
+ * Claims are fetched at each mount attempt, and writes to them reach every host at once.
  */
 
 import { randomFraction } from '../../base/kernel/random';

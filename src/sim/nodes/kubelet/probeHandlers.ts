@@ -1,4 +1,9 @@
-/** Carries out one probe (pkg/probe). A result is null for success, or else the failure message. */
+/**
+ * Carries out one probe (pkg/probe). A result is null for success, or else the failure message.
+ *
+ * Simplified: Network probes that would time out fail immediately. They follow no redirects, and
+ * use TLS only for a machine's components.
+ */
 
 import { SECOND } from '../../base/kernel/time';
 import type { Micros } from '../../base/kernel/types';

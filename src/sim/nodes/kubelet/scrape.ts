@@ -2,6 +2,9 @@
  * The kubelet's answer when metrics-server scrapes it, which ends up in `kubectl top`. Memory is
  * the present value. CPU is the time used between two scrapes, divided by that window
  * (metrics-server pkg/storage).
+ *
+ * Simplified: A first scrape reports the present usage, where metrics-server would wait for a
+ * second one.
  */
 
 import { sumBy } from '../../base/kernel/lists';

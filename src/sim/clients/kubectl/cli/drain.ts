@@ -1,4 +1,9 @@
-/** Evicts a node's pods. The API has no drain operation: kubectl does all of it (kubectl pkg/drain). */
+/**
+ * Evicts a node's pods. The API has no drain operation: kubectl does all of it (kubectl pkg/drain).
+ *
+ * Simplified: `drain` sends one request at a time, and only its pauses count toward `--timeout`. A
+ * failed cordon ends the command.
+ */
 
 import { SECOND } from '../../../base/kernel/time';
 import { aggregateErrors } from '../../../base/text/goFormat';

@@ -1,6 +1,8 @@
 /**
  * `--raw` of `get`, `create`, `replace` and `delete`: sends a file unchanged to a path, and prints
  * the answer unchanged (kubectl pkg/rawhttp).
+ *
+ * Simplified: `--raw` prints an object's fields in the order in which the server holds them.
  */
 
 import { toGoJson } from '../../../control-plane/apiserver/server/encoding';

@@ -1,6 +1,9 @@
 /**
  * `kubectl proxy` and `kubectl port-forward` (kubectl pkg/cmd/proxy, portforward). The console is
  * one terminal, so both return at once and leave their listener in a hidden file.
+ *
+ * Simplified: `port-forward` and `proxy` return at once and keep listening, and the terminal itself
+ * finds the pod. A broken forward refuses connections. `minikube` commands use the first node.
  */
 
 import { buildApiPath } from '../../../kube/api/api';

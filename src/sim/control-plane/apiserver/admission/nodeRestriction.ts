@@ -1,4 +1,9 @@
-/** The NodeRestriction admission plugin. */
+/**
+ * The NodeRestriction admission plugin.
+ *
+ * Simplified: A scenario's Node with a label that NodeRestriction forbids is registered by an
+ * administrator.
+ */
 
 import { isSameJson } from '../../../base/kernel/json';
 import { canKubeletSetLabel } from '../../../kube/api/labelSelectors';

@@ -1,4 +1,8 @@
-/** The ResourceQuota admission plugin. */
+/**
+ * The ResourceQuota admission plugin.
+ *
+ * Simplified: Quotas are charged one request at a time, not in batches.
+ */
 
 import { buildApiPath } from '../../../kube/api/api';
 import { addQuantities, compareQuantities } from '../../../kube/api/quantity';

@@ -1,5 +1,12 @@
 /**
  * The mutating and validating admission webhook plugins (apiserver pkg/admission/plugin/webhook).
+ *
+ * Simplified:
+ * - A configuration change applies as soon as the cache has it.
+ * - There is no TLS or DNS. Only the PEM framing of a webhook's `caBundle` is checked, an
+ *   APIService's is not checked at all, and a `url` never resolves.
+ * - A pod listens where its probes would reach it.
+ * - `matchPolicy: Equivalent` matches, but does not convert the object.
  */
 
 import { isSameJson } from '../../../base/kernel/json';

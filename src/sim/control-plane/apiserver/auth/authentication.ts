@@ -1,6 +1,10 @@
 /**
  * Authenticates a request by certificate or token, or as anonymous
  * (pkg/kubeapiserver/authenticator/config.go).
+ *
+ * Simplified: Bound tokens have the issuer `https://kubernetes.default.svc` and are checked against
+ * the cache. Kubelets and a managed server sign them with the run's seed, and a server on a machine
+ * with its key.
  */
 
 import { memoizeByText } from '../../../base/kernel/memoize';

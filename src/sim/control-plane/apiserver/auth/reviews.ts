@@ -1,6 +1,8 @@
 /**
  * Review kinds and token requests, which are returned with a status and never stored
  * (pkg/registry/auth*).
+ *
+ * Simplified: Reviews skip admission, and a TokenRequest passes only validating admission.
  */
 
 import { aggregateErrors } from '../../../base/text/goFormat';

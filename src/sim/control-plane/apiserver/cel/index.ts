@@ -1,6 +1,11 @@
 /**
  * Entry point to CEL, which is loaded lazily because most runs do not need it. Each expression of
  * an object is compiled once.
+ *
+ * Simplified:
+ * - CEL cost is counted in this project's own steps, against the real limits.
+ * - CEL reports every undeclared variable but only the first other error, and words rare errors
+ *   differently. A policy's lists may mix types. Time zones and `getDayOfYear` are rejected.
  */
 
 import { assert } from '../../../base/kernel/assert';

@@ -1,4 +1,8 @@
-/** The HorizontalPodAutoscaler kind (pkg/apis/autoscaling, v2/defaults.go and validation). */
+/**
+ * The HorizontalPodAutoscaler kind (pkg/apis/autoscaling, v2/defaults.go and validation).
+ *
+ * Simplified: `autoscaling/v1` has no annotations for fields that only v2 has.
+ */
 
 import {
   type Autoscaler,

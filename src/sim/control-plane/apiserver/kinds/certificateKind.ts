@@ -1,4 +1,9 @@
-/** CertificateSigningRequest (pkg/registry/certificates/certificates, pkg/apis/certificates/validation). */
+/**
+ * CertificateSigningRequest (pkg/registry/certificates/certificates,
+ * pkg/apis/certificates/validation).
+ *
+ * Simplified: A CertificateSigningRequest's signature is not verified.
+ */
 
 import { isSameJson } from '../../../base/kernel/json';
 import {

@@ -1,6 +1,9 @@
 /**
  * Values as validation errors print them: as the JSON of the server's internal structs, which have
  * Go's field names and omit nothing.
+ *
+ * Simplified: Errors print rare parts of Go values as they were sent, and some empty lists as
+ * `null`. YAML errors are not in Go's wording.
  */
 
 import type { Fields } from '../../../base/kernel/json';

@@ -1,4 +1,9 @@
-/** Allocation of cluster IPs and node ports (pkg/registry/core/service/storage/alloc.go). */
+/**
+ * Allocation of cluster IPs and node ports (pkg/registry/core/service/storage/alloc.go).
+ *
+ * Simplified: A Service's address is picked at random from those that this server does not know to
+ * be taken.
+ */
 
 import { isSameJson } from '../../../base/kernel/json';
 import type { KubeObject } from '../../../kube/api/types';

@@ -2,6 +2,15 @@
  * Field ownership (apimachinery pkg/util/managedfields). An update takes over the fields that it
  * changes. An apply owns the fields that it specifies, gives up those that it omits, and conflicts
  * if it would change another manager's.
+ *
+ * Simplified:
+ * - In etcd, a manager's entry is one short line instead of JSON.
+ * - Mutating admission neither sees nor changes the entries that a request produces.
+ * - Field paths are not converted between versions of a kind.
+ * - Default roles, FlowSchemas, priority levels and APIServices are stored without managers, so
+ *   updates are not tracked.
+ * - Two bugs of 1.34 are not reproduced: a no-op scale splits an updater's entry in two, and an
+ *   apply to the scale of a custom object can return a 500.
  */
 
 import {

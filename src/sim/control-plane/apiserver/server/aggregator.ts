@@ -1,6 +1,8 @@
 /**
  * kube-aggregator. An APIService declares whether a group version is served by the server itself or
  * by pods behind a Service.
+ *
+ * Simplified: The pods of an APIService serve no resources, and its group is listed last.
  */
 
 import { isSameJson } from '../../../base/kernel/json';

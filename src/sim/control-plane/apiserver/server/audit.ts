@@ -1,6 +1,9 @@
 /**
  * The audit log (apiserver pkg/endpoints/filters/audit.go, pkg/audit/policy). Its entries are notes
  * of the run, so they outlive the process like a file.
+ *
+ * Simplified: Audit events lack `sourceIPs`, `omitManagedFields` and the defaults in
+ * `requestObject`.
  */
 
 import { generateUid } from '../../../kube/api/generatedNames';

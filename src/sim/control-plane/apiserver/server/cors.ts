@@ -1,3 +1,9 @@
+/**
+ * The API server's handling of cross-origin requests.
+ *
+ * Simplified: CORS patterns are JavaScript regular expressions.
+ */
+
 import type { InFlightRequest, ServerOptions, StageResult } from '../types';
 import { updateRequest } from './updates';
 

@@ -1,6 +1,8 @@
 /**
  * Object deletion: immediately, after a grace period, or once the last finalizer is removed
  * (registry/rest/delete.go, store.go).
+ *
+ * Simplified: A collection delete stops only at a failed precondition.
  */
 
 import { extend } from '../../../base/kernel/update';

@@ -1,6 +1,8 @@
 /**
  * Each API server maintains the `kubernetes` Endpoints, through which pods find the servers
  * (pkg/controlplane/reconcilers).
+ *
+ * Simplified: A server keeps one master lease alive, and does not remove itself at shutdown.
  */
 
 import { isSameJson } from '../../../base/kernel/json';

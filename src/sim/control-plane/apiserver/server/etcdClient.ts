@@ -1,6 +1,9 @@
 /**
  * The API server's etcd client (etcd client/v3): the connection, calls over it, and the encoding of
  * objects as values.
+ *
+ * Simplified: A server keeps its etcd member until that fails. Its watch stays on a leaderless
+ * member until a request discovers this.
  */
 
 import { assert } from '../../../base/kernel/assert';

@@ -1,4 +1,10 @@
-/** Checks and updates the PodDisruptionBudget when a pod is evicted. */
+/**
+ * Checks and updates the PodDisruptionBudget when a pod is evicted.
+ *
+ * Simplified: An eviction marks and deletes its pod in one write, and retries a budget conflict
+ * immediately. If an unready pod changes meanwhile, its budget is checked again, where the real
+ * server answers 429.
+ */
 
 import { buildApiPath } from '../../../kube/api/api';
 import { INITIAL_BUDGET_STATUS, withDisruptionsAllowed } from '../../../kube/api/budgets';

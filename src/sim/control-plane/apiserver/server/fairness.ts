@@ -1,6 +1,9 @@
 /**
  * API Priority and Fairness (apiserver pkg/util/flowcontrol). A FlowSchema assigns a request to a
  * priority level, which has seats and queues. The folder ../fairness has the algorithms.
+ *
+ * Simplified: Borrowing follows the rules of 1.31 in every release. Without request costs, a
+ * request takes one seat, or none if it needs neither etcd nor a webhook.
  */
 
 import { memoizeByIdentity } from '../../../base/kernel/memoize';

@@ -1,4 +1,8 @@
-/** Serves /livez, /readyz and /healthz, with the checks of 1.34.3 (apiserver pkg/server/healthz). */
+/**
+ * Serves /livez, /readyz and /healthz, with the checks of 1.34.3 (apiserver pkg/server/healthz).
+ *
+ * Simplified: Post-start hooks finish together, and default objects bypass the pipeline.
+ */
 
 import { createRangeRequest } from '../../../kube/etcd-api/keys';
 import { PROBE_MICROS } from '../load/prices';

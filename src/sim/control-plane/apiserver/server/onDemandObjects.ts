@@ -1,6 +1,9 @@
 /**
  * Objects that the real server keeps up to date by itself. Here a user's request for their kind
  * does that first, so other runs have no events for them.
+ *
+ * Simplified: IPAddresses and the default ServiceCIDR are written when a user asks for them, so a
+ * watch misses later Services.
  */
 
 import { buildApiPath } from '../../../kube/api/api';

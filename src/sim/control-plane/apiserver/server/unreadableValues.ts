@@ -1,4 +1,13 @@
-/** What a request does when etcd returns a value that is not a readable, valid object. */
+/**
+ * What a request does when etcd returns a value that is not a readable, valid object.
+ *
+ * Simplified:
+ * - A value that cannot be decoded or decrypted fails the requests that read it from etcd, until
+ *   etcdctl deletes or replaces it. If it went bad after the cache was filled, a list with
+ *   `resourceVersion=0` still gets the old object. Watches skip it, where real ones stall.
+ * - kubectl can read and delete an object without a UID or a valid spec, but components do not see
+ *   it.
+ */
 
 import type { KubeObject } from '../../../kube/api/types';
 import type { KeyValue } from '../../../kube/etcd-api/types';

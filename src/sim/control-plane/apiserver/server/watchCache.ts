@@ -1,6 +1,11 @@
 /**
  * The watch cache: one initial list, then one etcd watch, from which all client watches are served
  * (apiserver storage/cacher). The real server has a cache and a watch per resource.
+ *
+ * Simplified:
+ * - A dry-run create checks its name in the cache, not in etcd.
+ * - The cache serves later pages by undoing the changes in its window. It learns of another
+ *   server's compaction only at its own next attempt.
  */
 
 import { AppendList } from '../../../base/kernel/appendList';

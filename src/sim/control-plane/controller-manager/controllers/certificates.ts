@@ -1,4 +1,10 @@
-/** The controllers that sign, approve and delete CertificateSigningRequests (pkg/controller/certificates). */
+/**
+ * The controllers that sign, approve and delete CertificateSigningRequests
+ * (pkg/controller/certificates).
+ *
+ * Simplified: The signer reads its CA only at startup. A request with a real key gets well-formed
+ * X.509 that is not signed.
+ */
 
 import { SECOND } from '../../../base/kernel/time';
 import { buildApiPath } from '../../../kube/api/api';

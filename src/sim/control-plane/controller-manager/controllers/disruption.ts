@@ -1,3 +1,10 @@
+/**
+ * The disruption controller.
+ *
+ * Simplified: A pod's change reaches all budgets that select it. A stale `DisruptionTarget` is not
+ * cleared.
+ */
+
 import { isSameJson } from '../../../base/kernel/json';
 import { buildApiPath, getObjectKey } from '../../../kube/api/api';
 import { withDisruptionsAllowed } from '../../../kube/api/budgets';

@@ -1,3 +1,10 @@
+/**
+ * The namespace controller.
+ *
+ * Simplified: After the pods, all kinds are deleted concurrently. A sync that cannot read discovery
+ * or write conditions fails as a whole.
+ */
+
 import { isSameJson } from '../../../base/kernel/json';
 import { SECOND } from '../../../base/kernel/time';
 import { aggregateErrors } from '../../../base/text/goFormat';

@@ -1,4 +1,10 @@
-/** The node IPAM controller, which assigns pod CIDRs to nodes. */
+/**
+ * The node IPAM controller, which assigns pod CIDRs to nodes.
+ *
+ * Simplified: It has one worker and one IPv4 range, which does not exclude the Service range. An
+ * unwritten range is kept for the retry. In a managed cluster, invalid flags stop the manager
+ * before its election, and a node with a foreign range does not stop it.
+ */
 
 import { SortedMap } from '../../../base/kernel/sortedMap';
 import { formatIpv4, type Ipv4Range, parseIpv4Cidr } from '../../../base/network/addresses';

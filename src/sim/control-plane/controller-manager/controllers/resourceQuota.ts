@@ -1,3 +1,12 @@
+/**
+ * The resource quota controller.
+ *
+ * Simplified: Kinds other than pods and claims are watched only once a quota names them. A quota's
+ * 5 minutes count from its own first sync, or from a repeated one. A recount keeps what admission
+ * has charged in the last 100 ms, and is then repeated. So a count falls too low only with a slow
+ * etcd or watch.
+ */
+
 import { isSameJson } from '../../../base/kernel/json';
 import { buildApiPath, getObjectKey } from '../../../kube/api/api';
 import { addQuantities, compareQuantities } from '../../../kube/api/quantity';

@@ -1,3 +1,12 @@
+/**
+ * Checks Raft's safety invariants.
+ *
+ * The invariants hold within one history. A restore or `--force-new-cluster` discards committed
+ * entries on purpose, so the checks start again from there. Two operator mistakes can still break
+ * an invariant, as they can in etcd, and Orrery reports them: a member that returns with its ID but
+ * without its disk, and a name that is reused before a peer has applied the removal.
+ */
+
 import { AppendList } from '../../../base/kernel/appendList';
 import { canonicalJson } from '../../../base/kernel/json';
 import { NONE, withItem } from '../../../base/kernel/lists';

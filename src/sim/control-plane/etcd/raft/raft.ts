@@ -1,6 +1,9 @@
 /**
  * etcd's Raft node as a pure library. The host calls `step` with an input, takes the resulting work
  * with `takeReady`, applies it and repeats. The rules follow etcd-io/raft. See ../README.md.
+ *
+ * A step copies its state once and then edits that draft, which is faster than a new object for
+ * each change, and reads like the library.
  */
 
 import { unreachable } from '../../../base/kernel/assert';

@@ -1,4 +1,19 @@
-/** Event handling of a leaderless node: requests, pings, hints and anti-entropy. */
+/**
+ * Event handling of a leaderless node: requests, pings, hints and anti-entropy.
+ *
+ * Simplified:
+ * - Nodes ping each other directly, normally every 200 ms, instead of gossiping. They may therefore
+ *   notice a partition one ping early.
+ * - A write is acknowledged once it is on disk, later than with Cassandra's default
+ *   `commitlog_sync: periodic`. `fsync: 0s` gives that default's timing, but not its loss of
+ *   unsynced writes in a power cut.
+ * - Anti-entropy compares one fingerprint per key, not a hash tree, and reads ask all replicas for
+ *   the full value.
+ * - An addition rewrites the whole set from the coordinator's copy, whatever `r` is, so `lww` loses
+ *   additions even with quorums.
+ * - A restarted node gets a new name in version vectors; Riak does this per key.
+ * - There are no conditional writes, data centers, virtual nodes, deletes or pruning of vectors.
+ */
 
 import { unreachable } from '../../../base/kernel/assert';
 import { LinkedMap } from '../../../base/kernel/linkedMap';

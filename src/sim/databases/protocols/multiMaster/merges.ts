@@ -1,6 +1,12 @@
 /**
  * Merge strategies of the multi-master protocol: CRDTs, last write wins, revision trees and
  * siblings.
+ *
+ * Simplified:
+ * - A client always writes on its node's newest revision or context.
+ * - Revision IDs use SHA-256 instead of MD5. Superseded content is dropped immediately, but paths
+ *   and updates are never pruned.
+ * - There is no deletion, and no filtered or one-way replication.
  */
 
 import { AppendList } from '../../../base/kernel/appendList';

@@ -1,4 +1,22 @@
-/** The primary-replica protocol, modeled on MongoDB, Redis Sentinel and HBase. */
+/**
+ * The primary-replica protocol, modeled on MongoDB, Redis Sentinel and HBase.
+ *
+ * Simplified:
+ * - With `syncCommit` (PostgreSQL, MySQL), the primary answers and shows a write only once it is on
+ *   its disk and `w` nodes have it. It ships the entry before its own flush, unlike the real ones.
+ * - With `inMemory` (Redis), a killed node keeps only its last snapshot, which takes no time to
+ *   save. The replication backlog has no limit, so only a diverged replica gets a full copy.
+ * - MongoDB with `w: 1` and HBase flush after `fsync`, sooner than the real ones. `syncsLater`
+ *   marks such presets, so that the picture admits it in a power cut.
+ * - Entries are pushed, and a resync transfers only what follows the common point.
+ * - Sentinels learn configurations from nodes' responses, notify an old primary at their next ping,
+ *   need a majority, and survive their host's crash.
+ * - A contacted secondary forwards a request that it may not serve once, to the primary that it
+ *   knows. Real drivers find the primary themselves.
+ * - MongoDB lacks chained replication, arbiters, priorities, catch-up and takeover elections, flow
+ *   control and write timeouts. Redis lacks TILT mode, expiry and scripts, and HBase its master and
+ *   log splitting.
+ */
 
 import type { PrimarySpec } from '../../../kube/config/consistencySpec';
 import type { EntityStatechart } from '../../../kube/contract/contract';

@@ -1,4 +1,12 @@
-/** Recognizes results of the shell that come from gaps in the simulation. */
+/**
+ * Recognizes results of the shell that come from gaps in the simulation.
+ *
+ * Simplified: The catalog lists only some files and tools of large images such as `python`, and
+ * none of an unknown one. A script, probe or hook that fails there for lack of a file that the real
+ * image may have is assumed to work. So is a container whose command installs packages. Outside a
+ * user's session, a tool that is not simulated succeeds, in a probe only while the container's
+ * program responds.
+ */
 
 import type { RuntimeContainer } from '../../host/kubeletTypes';
 import type { PodProcess } from '../../host/runtime/types';

@@ -1,4 +1,10 @@
-/** What the `nginx` executable checks before it serves. */
+/**
+ * What the `nginx` executable checks before it serves.
+ *
+ * Simplified: nginx reads `listen`, `server_name`, `root`, `alias`, `index`, `autoindex`, `return`,
+ * `try_files`, `include`, and prefix and exact locations. A request that needs `proxy_pass` or
+ * `rewrite` says that it is not simulated, and counts as a success for a probe.
+ */
 
 import type { FileTree } from '../../../kube/component-base/files';
 import { getContainerSpec } from '../../host/containerd';

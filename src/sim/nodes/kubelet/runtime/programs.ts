@@ -1,4 +1,9 @@
-/** Starts and stops the programs that an image's record describes, and those that are unknown. */
+/**
+ * Starts and stops the programs that an image's record describes, and those that are unknown.
+ *
+ * Simplified: Databases need no password once their data directory has been initialized. One that
+ * mounts a claim or hostPath only outside that directory is assumed to have its data there.
+ */
 
 import type { Micros } from '../../../base/kernel/types';
 import { getImageProgram } from '../../host/componentImages';

@@ -1,6 +1,9 @@
 /**
  * `kubectl describe` (kubectl pkg/cmd/describe, pkg/describe): object selection, events, and the
  * generic describer.
+ *
+ * Simplified: `describe` does not read in chunks, sorts a LimitRange's rows, and omits vendor
+ * volumes. A node's pods show the requests of their spec, also during a resize.
  */
 
 import { isJsonObject } from '../../../../base/kernel/json';

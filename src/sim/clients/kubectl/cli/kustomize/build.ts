@@ -1,4 +1,9 @@
-/** Builds a kustomization in the order of Kustomize 5.7 (api/internal/target). */
+/**
+ * Builds a kustomization in the order of Kustomize 5.7 (api/internal/target).
+ *
+ * Simplified: A patch's list item without its merge key is refused, where Kustomize empties the
+ * list. An unquoted key such as `on` or `y` is read as `true`.
+ */
 
 import { asFields, type Fields, isJsonObject } from '../../../../base/kernel/json';
 import { omitKey } from '../../../../base/kernel/update';

@@ -1,3 +1,10 @@
+/**
+ * The CronJob controller.
+ *
+ * Simplified: A time zone follows its permanent rule from tzdata 2025b in all years. Before 1.21 it
+ * reads caches instead of listing. A sync that finds its CronJob outdated starts nothing.
+ */
+
 import type { Micros } from '../../../../base/kernel/types';
 import { buildApiPath, getObjectKey } from '../../../../kube/api/api';
 import { type BatchJob, type CronJob, getJobFinishedCondition } from '../../../../kube/api/jobs';

@@ -1,3 +1,10 @@
+/**
+ * The DaemonSet controller.
+ *
+ * Simplified: Nodes are updated in name order, and their changes have no separate queue. Old
+ * revisions are deleted after the status is written.
+ */
+
 import { isSameJson } from '../../../../base/kernel/json';
 import { SortedMap } from '../../../../base/kernel/sortedMap';
 import { SECOND } from '../../../../base/kernel/time';

@@ -1,3 +1,10 @@
+/**
+ * The Deployment controller.
+ *
+ * Simplified: The `pod-template-hash` is computed over JSON, so it differs from the real one.
+ * Rollback by annotation is absent.
+ */
+
 import { canonicalJson } from '../../../../base/kernel/json';
 import { getObjectKey } from '../../../../kube/api/api';
 import { selectorMatches } from '../../../../kube/api/labelSelectors';

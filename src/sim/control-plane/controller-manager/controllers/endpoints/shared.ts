@@ -1,6 +1,9 @@
 /**
  * Logic shared by the Endpoints and EndpointSlice controllers for finding the pods behind a Service
  * (k8s.io/endpointslice/util).
+ *
+ * Simplified: Only IPv4 is supported. Hints follow `trafficDistribution`, not `topology-mode:
+ * Auto`, and subsets are not ordered by hash.
  */
 
 import { assert } from '../../../../base/kernel/assert';

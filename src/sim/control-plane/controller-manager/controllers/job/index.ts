@@ -1,4 +1,10 @@
-/** The Job controller. */
+/**
+ * The Job controller.
+ *
+ * Simplified: Orphaned pods share the Job queue, and `status.active` stays accurate during backoff.
+ * All fields work regardless of feature gates. In real releases before 1.26, another change ended
+ * the backoff early; here it does not.
+ */
 
 import { isSameJson } from '../../../../base/kernel/json';
 import { SortedMap } from '../../../../base/kernel/sortedMap';

@@ -1,3 +1,11 @@
+/**
+ * The node lifecycle controller.
+ *
+ * Simplified: NoExecute taints are added at the end of a round, in name order. Before 1.31 they
+ * come one round later, which is verified only against 1.20. A failed status write waits a round,
+ * while taints and evictions are retried immediately.
+ */
+
 import { SortedMap } from '../../../../base/kernel/sortedMap';
 import { getObjectKey } from '../../../../kube/api/api';
 import type { Lease, Node, Pod } from '../../../../kube/api/types';

@@ -1,3 +1,10 @@
+/**
+ * The persistent volume controller.
+ *
+ * Simplified: One worker handles claims and volumes, and its periods count from the start of the
+ * run. Volumes are not recycled.
+ */
+
 import { SortedMap } from '../../../../base/kernel/sortedMap';
 import { getObjectKey } from '../../../../kube/api/api';
 import type {

@@ -1,3 +1,10 @@
+/**
+ * The HorizontalPodAutoscaler controller.
+ *
+ * Simplified: It behaves as in 1.34, except for its own `tolerance`. Custom and external metrics
+ * fail as if there were no adapter.
+ */
+
 import { isSameJson } from '../../../../base/kernel/json';
 import { SortedMap } from '../../../../base/kernel/sortedMap';
 import { buildApiPath, getObjectKey } from '../../../../kube/api/api';

@@ -1,3 +1,10 @@
+/**
+ * The StatefulSet controller.
+ *
+ * Simplified: It behaves as in 1.34, except that `maxUnavailable` follows its feature gate. A
+ * rejected write waits for the next sync, and `ConflictingController` is not reported for a claim.
+ */
+
 import { getObjectKey } from '../../../../kube/api/api';
 import type { InformerChange } from '../../../../kube/client/informer';
 import { defineController } from '../../../../kube/controller-runtime/controller';
