@@ -36,7 +36,7 @@ test.afterEach(async () => {
 const JOURNEYS = {
   'shows home, a lesson, Share and the terminal': async (tab: Tab, driver: Driver) => {
     await walkThroughPages(tab);
-    await typeCommands(tab);
+    await editInVi(tab);
     await checkScaledPages(tab);
     await test.step('S opens the speaker view', async () => {
       await tab.open('#/s/minority-leader?lang=en');
@@ -49,7 +49,9 @@ const JOURNEYS = {
   'shares a story, and plays it': shareStory,
   'plays a chapter': playChapter,
   'reads the notes': readNotes,
+  'plays a cell of the failure table': playFailure,
   'runs an own app': runOwnApp,
+  'tells a typed command’s story': tellCommand,
   'compares two runs': compareRuns,
   'runs an experiment': async (tab: Tab) => {
     await tab.open(await linkToExperimentLesson('s=try-it&lang=en'));
@@ -167,6 +169,24 @@ async function readNotes(tab: Tab): Promise<void> {
     await tab.find('.tty-entry', 'Insufficient');
     await tab.saveScreenshot('run');
   });
+}
+
+async function playFailure(tab: Tab): Promise<void> {
+  await tab.open('#/failures?lang=en');
+  await tab.find('[data-cell="nothing/lost-node"]', 'min');
+  await tab.expectAccessible();
+  await tab.saveScreenshot('table');
+  await tab.click('[data-cell="scheduler/scale"]');
+  await tab.find('.stage-sentence', 'kube-scheduler is down. You scale the app up by one.');
+  await tab.find('#stage', 'Switched off');
+  await tab.saveScreenshot('question');
+  await tab.click('button:not([data-cell])', 'Yes');
+  await tab.find('[data-cell="scheduler/scale"][data-missed]');
+  await tab.find('.stage-sentence', 'The scheduler is off, so 1 pod stays Pending');
+  await tab.expectAccessible();
+  await tab.saveScreenshot('answer');
+  await tab.click('[aria-label="Back to the table"]');
+  await tab.find('.failures-legend');
 }
 
 async function runOwnApp(tab: Tab): Promise<void> {
@@ -291,28 +311,37 @@ async function walkThroughPages(tab: Tab): Promise<void> {
   });
 }
 
-async function typeCommands(tab: Tab): Promise<void> {
-  async function enter(line: string): Promise<void> {
-    await tab.find('[data-console="ready"]');
-    await tab.click('[aria-label="Command line"]');
-    await tab.press(line + ENTER);
-  }
+async function enterLine(tab: Tab, line: string): Promise<void> {
+  await tab.find('[data-console="ready"]');
+  await tab.click('[aria-label="Command line"]');
+  await tab.press(line + ENTER);
+}
 
-  await test.step('a command unfolds into steps', async () => {
-    await tab.open('#/s/two-nodes?lang=en');
-    await enter('kubectl create deployment web --image=nginx');
-    await tab.find('.tty-entry', 'deployment.apps/web created');
-    await tab.find('.steps-card', 'ReplicaSet');
-    await tab.saveScreenshot('command');
-  });
+async function tellCommand(tab: Tab): Promise<void> {
+  await tab.open('#/s/two-nodes?lang=en');
+  await enterLine(tab, 'kubectl create deployment web --image=nginx');
+  await tab.find('.tty-entry', 'deployment.apps/web created');
+  await tab.find('.steps-card', 'ReplicaSet');
+  await tab.click('.steps-card button', 'The scheduler');
+  await tab.find('.step-sentence', 'The scheduler');
+  await tab.find('.steps-diff', 'nodeName');
+  await tab.find('.board', 'NodeResourcesFit');
+  await tab.expectAccessible();
+  await tab.saveScreenshot('command');
+  await tab.click('.story-marks > :last-child');
+  await tab.find('.step-sentence', 'Ready');
+  await tab.saveScreenshot('last-step');
+}
 
+async function editInVi(tab: Tab): Promise<void> {
   await test.step('vi saves a file', async () => {
-    await enter('vi note.txt');
+    await tab.open('#/s/two-nodes?lang=en');
+    await enterLine(tab, 'vi note.txt');
     await expect
       .poll(() => tab.evaluate('document.activeElement.shadowRoot?.activeElement?.className'))
       .toContain('cm-content');
     await tab.press(`ihello${ESCAPE}:wq${ENTER}`);
-    await enter('tr a-z A-Z < note.txt');
+    await enterLine(tab, 'tr a-z A-Z < note.txt');
     await tab.find('.tty-entry', 'HELLO');
     await tab.saveScreenshot('vi');
   });
