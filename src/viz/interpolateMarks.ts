@@ -47,8 +47,7 @@ export function interpolateMarks(
   );
   const fading = exiting.map((mark) => ({
     ...mark,
-    opacity:
-      1 - getSpanProgress((mark.layer === 'asked' && mark.timeSpan) || [0, FADE_SPLIT_FRACTION]),
+    opacity: 1 - getSpanProgress([0, FADE_SPLIT_FRACTION]),
   }));
   return [...marks, ...fading].filter(({ opacity }) => opacity !== 0);
 }

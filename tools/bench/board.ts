@@ -29,7 +29,7 @@ export function benchBoard({
       page.setDefaultTimeout(120_000);
       const change = (fraction: number, times: number) =>
         page.evaluate<number[]>(`change(${fraction}, ${times})`);
-      await page.waitForSelector('[data-entity^="verdict-"]');
+      await page.waitForSelector('[data-entity^="verdict/"]');
       for (const tab of names.length === 0 ? TABS : names) {
         await page.evaluate(`showTab(${JSON.stringify(tab)})`);
         await page.waitForSelector('.ng-row');

@@ -289,7 +289,7 @@ export const FIGURE_DESCRIPTIONS: Readonly<Record<FigureName, FigureDescription>
       soft: '`PreferNoSchedule` taints.',
       tolerations: "The pods' tolerations.",
       priorities: "The pods' priorities.",
-      asked: 'The nodes of the latest attempt.',
+      asked: 'An arrow to each node of the latest attempt, without its verdict.',
       verdicts: 'The filter results of the latest attempt.',
       message: "The latest attempt's `FailedScheduling` message.",
       totals: 'The scores of the latest attempt.',
@@ -297,7 +297,7 @@ export const FIGURE_DESCRIPTIONS: Readonly<Record<FigureName, FigureDescription>
       room: 'With `rope`: the points of NodeResourcesFit.',
       image:
         'With `rope`: the points of ImageLocality. With `terms`, it keeps that line when all nodes tie.',
-      pull: 'With `rope`: which node leads, and by how much.',
+      pull: 'Nothing beyond `rope`, whose bars show which node leads.',
       weights: "The plugins' weights, and a changed scoring strategy.",
       sums: "With `rope`: the sum of each node's points.",
       controls:
@@ -335,7 +335,7 @@ export const FIGURE_DESCRIPTIONS: Readonly<Record<FigureName, FigureDescription>
         "Each new pod's `nodeSelector`, and a row of verdicts for up to three new workloads. A label that a node has lost is struck out, and a new one is outlined.",
       terms:
         "Above each node, each plugin's points for the first pod that misses the node in its annotation `orrery/target-node`. With `spread`, it explains the last pod of an uneven pile.",
-      plain: 'The filter results in everyday words.',
+      plain: 'Nothing beyond `verdicts`, which are in everyday words.',
       memory:
         'Only the first node, with its used and requested memory and a row for each of its pods.',
       schedulers: "Each scheduler's queue, with the pods that name it.",

@@ -4,27 +4,23 @@
  * shows a cordon, a taint or a label only once one of the student's commands has printed it.
  */
 
-import { type Area, area, getCenter } from '../../viz/geometry';
+import { area, getCenter } from '../../viz/geometry';
 import { describePods } from '../../viz/kit/describePods';
-import { createKitMark } from '../../viz/kit/kitMark';
 import { createLabelMark } from '../../viz/kit/label';
 import type { TagItem } from '../../viz/kit/tag';
-import { type Mark, markText } from '../../viz/marks';
-import { splitRow, splitStack } from '../../viz/stack';
-import { measureText } from '../../viz/text';
-import { layoutPods } from '../map/layoutPods';
+import type { Mark } from '../../viz/marks';
+import { splitStack } from '../../viz/stack';
 import { mapTexts } from '../map/mapTexts';
 import { type BinNode, type BinsCluster, readCluster, toBlock } from '../scheduler/bins/binsModel';
-import { layoutNodeColumns } from '../scheduler/node-columns/layoutNodeColumns';
+import { layoutPicture, splitRows } from '../scheduler/node-columns/layoutPicture';
+import { QUEUE_HEIGHT, type Queue, SLOT_WIDTH } from '../scheduler/node-columns/layoutQueue';
 import { schedulerLevelTexts } from '../scheduler/node-columns/schedulerTexts';
 import type { SymptomsInput } from './symptomsInput';
 import { symptomsTexts } from './symptomsTexts';
 
-const QUEUE_HEIGHT = 40;
 const LINE_HEIGHT = 16;
 const PADDING = 8;
 const NODE = { minPitch: 80, maxHeight: 320, minHeight: 76, tagHeight: 24 };
-const SCHEDULER = 'kube-scheduler';
 const CORDON_TAINT = 'node.kubernetes.io/unschedulable';
 const CORDON_PATTERN = /SchedulingDisabled|\bcordoned|nschedulable"?: *true/;
 
@@ -33,12 +29,13 @@ export function layoutBinSymptoms(input: SymptomsInput): Mark[] {
   const cluster = readCluster(objects, true);
   const nodes = cluster.nodes.slice(0, Math.max(1, Math.floor(size.width / NODE.minPitch)));
   const omitted = cluster.nodes.length - nodes.length;
-  const [queue, bins, footer] = splitStack(
+  const [space, footer] = splitStack(
     area(1, 1, size.width - 2, size.height - 2),
-    [QUEUE_HEIGHT, { max: NODE.maxHeight }, omitted > 0 ? LINE_HEIGHT : 0],
+    [{ max: QUEUE_HEIGHT.twoLines + PADDING + NODE.maxHeight }, omitted > 0 ? LINE_HEIGHT : 0],
     { gap: PADDING, justify: 'center' },
   );
-  const maxTags = Math.max(0, Math.floor((bins.height - NODE.minHeight) / NODE.tagHeight));
+  const rows = splitRows(space, { queue: QUEUE_HEIGHT.twoLines, arrows: PADDING });
+  const maxTags = Math.max(0, Math.floor((rows.nodes.height - NODE.minHeight) / NODE.tagHeight));
   const columns = nodes
     .map((node) => concealNode(node, input.transcripts))
     .map((node) => ({
@@ -52,11 +49,14 @@ export function layoutBinSymptoms(input: SymptomsInput): Mark[] {
       hasHandles: true,
     }));
   const more = { id: 'more', text: symptomsTexts[lang].more(omitted), style: 'middle quiet' };
+  const hasNodes = nodes.some(({ milliCpu }) => milliCpu > 0);
+  const picture = layoutPicture(
+    { queues: [readQueue(cluster, input)], columns: hasNodes ? columns : [], lang },
+    rows,
+  );
   return [
-    ...layoutQueue(cluster, input, queue),
-    ...(nodes.some(({ milliCpu }) => milliCpu > 0)
-      ? layoutNodeColumns(columns, bins, schedulerLevelTexts[lang]).marks
-      : []),
+    ...picture.queue,
+    ...picture.nodes.marks,
     ...(omitted > 0 ? [createLabelMark(more, getCenter(footer))] : []),
   ];
 }
@@ -98,27 +98,26 @@ function listTags(node: BinNode, { lang }: SymptomsInput): TagItem[] {
   }));
 }
 
-function layoutQueue({ pods }: BinsCluster, { lang }: SymptomsInput, bounds: Area): Mark[] {
+function readQueue({ pods }: BinsCluster, { lang }: SymptomsInput): Queue {
   const items = describePods(pods);
-  const waiting = pods.flatMap(({ id, node }) => (node === '' ? (items.get(id) ?? []) : []));
-  const count = symptomsTexts[lang].pending(waiting.length);
-  const [, podArea] = splitRow(
-    area(
-      bounds.x + PADDING,
-      bounds.y + PADDING,
-      bounds.width - 2 * PADDING,
-      bounds.height - 2 * PADDING,
-    ),
-    [measureText(SCHEDULER, 12, 'strong'), {}],
-    { gap: 2 * PADDING },
-  );
-  const top = (bounds.height - LINE_HEIGHT) / 2;
-  const box = createKitMark('box', { id: 'queue' }, 'scheduler', bounds, {
-    body: { radius: 8, fill: 'wash', stroke: 'tone' },
-    texts: [
-      markText(SCHEDULER, PADDING, top, 12, 'strong tone'),
-      markText(count, PADDING, top + LINE_HEIGHT, 12, waiting.length > 0 ? 'strong' : 'quiet'),
-    ],
-  });
-  return [box, ...layoutPods(waiting, podArea)];
+  const entries = pods
+    .filter(({ node }) => node === '')
+    .map((pod) => ({
+      block: {
+        ...toBlock(pod, lang),
+        label: items.get(pod.id)?.label ?? pod.name,
+        notes: [],
+        handleSpace: 0,
+        isNameAlone: true,
+        hasOnlyNotes: true,
+      },
+    }));
+  return {
+    id: 'queue',
+    title: ['kube-scheduler', symptomsTexts[lang].pending(entries.length)],
+    keepsTitle: true,
+    tone: 'scheduler',
+    entries,
+    minSlotWidth: SLOT_WIDTH.handle,
+  };
 }

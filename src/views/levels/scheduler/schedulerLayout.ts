@@ -9,7 +9,10 @@ import { createRoundHandle } from '../../../viz/kit/handle';
 import { createKitMark } from '../../../viz/kit/kitMark';
 import { createTagMark, measureTag } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
+import { splitRow, splitStack } from '../../../viz/stack';
 import { layoutNodeColumns, type NodeColumn } from '../../scheduler/node-columns/layoutNodeColumns';
+import { layoutPicture, splitRows } from '../../scheduler/node-columns/layoutPicture';
+import { layoutQueue, QUEUE_HEIGHT } from '../../scheduler/node-columns/layoutQueue';
 import {
   createPodBlockMark,
   getPodKey,
@@ -23,8 +26,8 @@ import {
 import { asMoveTarget, createMoveHandle } from '../moveHandles';
 import type { Board, LevelCanvas } from '../roleView';
 import { layoutLevelUsers, USERS_SIZE } from '../users';
+import { readQueue, readUpcoming } from './levelQueues';
 import { addFaults } from './placementFaults';
-import { layoutQueueCard } from './queueCard';
 import {
   isMisfit,
   type SchedulerBoardInput,
@@ -34,13 +37,14 @@ import {
   toPictureScene,
 } from './schedulerScene';
 
-const GAP = 10;
-const CARD = { width: 172, minHeight: 110, heightShare: 0.32 };
+const GAP = { besideQueue: 6, aboveQueue: 4 };
+/** The room beside the queue, for the handle that lets the pod wait. */
+const WAIT_WIDTH = { narrow: 84, wide: 136 };
 /** The band above the nodes, for their handles and for the pods that were evicted. */
 const DOORSTEP = { height: 42, padding: 3 };
 /** The cross that deletes a pod in the live pictures, in a ring at the pod's upper right. */
 const EVICT_HANDLE = { inset: 13, space: 20, fontSize: 15 };
-const CLOCK_INSET = { x: 30, y: 17 };
+const CLOCK_INSET = { x: 26, y: 15 };
 
 export function layoutSchedulerPicture(input: SchedulerPictureInput): Mark[] {
   return layoutScene(toPictureScene(input), input.canvas, input.lang).marks;
@@ -96,7 +100,7 @@ function createPendingHandle({ turn, canvas, lang }: SchedulerBoardInput, place:
   } as const;
   const { x, y } = getCenter(place);
   return canvas.isNarrow
-    ? createMoveHandle(turn, item, { x, y: y - CLOCK_INSET.y / 2 })
+    ? createMoveHandle(turn, item, { x, y: place.y + CLOCK_INSET.y })
     : createMoveHandle(turn, { ...item, side: 'right' }, { x: place.x + CLOCK_INSET.x, y });
 }
 
@@ -106,49 +110,60 @@ function getNodeKey(name: string): string {
 
 function layoutScene(scene: SchedulerScene, canvas: LevelCanvas, lang: Lang, handleSpace = 0) {
   const texts = schedulerLevelTexts[lang];
-  const { card, nodes, usersTop } = divideCanvas(canvas, scene.users !== undefined);
-  const { marks, cpuHeight } = layoutNodeColumns(
-    toColumns(scene, texts, handleSpace),
-    nodes,
-    texts,
-  );
-  const queue = layoutQueueCard(scene, {
-    bounds: card,
-    cpuHeight,
-    isNarrow: canvas.isNarrow,
-    lang,
-  });
-  const doorstepY = nodes.y - DOORSTEP.height;
+  const { rows, later, pendingPlace, users } = divideCanvas(canvas, scene);
+  const columns = toColumns(scene, texts, handleSpace);
+  const picture = layoutPicture({ queues: [readQueue(scene, lang)], columns, lang }, rows);
+  const { marks, cpuHeight } = picture.nodes;
+  const { nodes, verdicts: doorstep } = rows;
+  const upcoming =
+    scene.upcoming.length > 0 ? layoutQueue(readUpcoming(scene, lang), later, lang).marks : [];
+  const queues = [...upcoming, ...picture.queue];
+  const isPod = ({ className }: Mark) => className.includes('kit-pod');
   const outside = scene.nodes.flatMap(({ name }) => {
     const { x, width } = marks.find(({ key }) => key === getNodeKey(name)) ?? nodes;
-    return layoutDoorstep(scene, name, area(x, doorstepY, width, DOORSTEP.height), texts);
+    return layoutDoorstep(scene, name, { ...doorstep, x, width }, texts);
   });
   return {
     marks: [
-      ...queue.card,
-      ...(scene.users ? layoutLevelUsers(scene.users, usersTop, lang) : []),
+      ...queues.filter((mark) => !isPod(mark)),
+      ...(scene.users
+        ? layoutLevelUsers(scene.users, { x: getCenter(users).x, y: users.y }, lang)
+        : []),
       ...addFaults({ scene, marks: [...marks, ...outside], cpuHeight, texts }),
       ...layoutBudgets(scene, nodes, texts),
-      ...queue.pods,
+      // A pod that is dragged passes over the nodes.
+      ...queues.filter(isPod),
     ],
     cpuHeight,
-    doorstepY,
-    pendingPlace: queue.pendingPlace,
+    doorstepY: doorstep.y,
+    pendingPlace,
   };
 }
 
-function divideCanvas({ width, height, isNarrow }: LevelCanvas, hasUsers: boolean) {
-  const right = hasUsers ? width - USERS_SIZE.width - GAP : width;
-  const card = isNarrow
-    ? area(0, 0, right, Math.max(CARD.minHeight, CARD.heightShare * height))
-    : area(0, 0, CARD.width, height);
-  const left = isNarrow ? 0 : card.width + GAP;
-  const top = (isNarrow ? card.height : 0) + DOORSTEP.height;
-  return {
-    card,
-    nodes: area(left, top, (isNarrow ? width : right) - left, height - top),
-    usersTop: { x: width - USERS_SIZE.width / 2, y: (card.height - USERS_SIZE.height) / 2 },
+/** The student's handles stand where the scheduler's verdicts would. */
+function divideCanvas({ width, height, isNarrow }: LevelCanvas, scene: SchedulerScene) {
+  const canvas = area(0, 0, width, height);
+  const usersSize = scene.users ? USERS_SIZE : { width: 0, height: 0 };
+  const [main, beside] = splitRow(canvas, [{}, isNarrow ? 0 : usersSize.width], {
+    gap: GAP.besideQueue,
+  });
+  const laterHeight = scene.hasUpcomingRow ? QUEUE_HEIGHT[isNarrow ? 'twoLines' : 'oneLine'] : 0;
+  const [above, later, space] = splitStack(
+    main,
+    [isNarrow ? usersSize.height : 0, laterHeight, {}],
+    { gap: GAP.aboveQueue },
+  );
+  const heights = {
+    queue: QUEUE_HEIGHT.twoLines,
+    arrows: isNarrow ? 8 : 2,
+    verdicts: DOORSTEP.height,
   };
+  const rows = splitRows(space, heights);
+  const [queue, pendingPlace] = splitRow(rows.queue, [
+    {},
+    scene.isPreempting ? 0 : WAIT_WIDTH[isNarrow ? 'narrow' : 'wide'],
+  ]);
+  return { rows: { ...rows, queue }, later, pendingPlace, users: isNarrow ? above : beside };
 }
 
 function toColumns(

@@ -23,6 +23,10 @@ export interface SchedulerScene extends PlacementPicture {
   /** The moves so far that evicted a pod. Empty while the student decides. */
   readonly evictions: SchedulerPictureInput['turns'];
   readonly upcoming: SchedulerBoard['upcoming'];
+  /** The level began with pods to come, whose row stays so that the nodes keep their size. */
+  readonly hasUpcomingRow: boolean;
+  /** The decision is whom to evict, so the pod cannot be told to wait. */
+  readonly isPreempting: boolean;
   /** The cluster at the first decision, which fixes where a PodDisruptionBudget is drawn. */
   readonly start: PlacementPicture;
   /** Victims that are gone, which the ending shows above their nodes. */
@@ -52,6 +56,8 @@ export function toBoardScene(input: SchedulerBoardInput): SchedulerScene {
       { ...pod, node: isPlaced ? chosen : '', message: '' },
     ],
     upcoming,
+    isPreempting: turn.kind === 'preempt',
+    hasUpcomingRow: (earlier[0] ?? turn).known.upcoming.length > 0,
     start: (earlier[0] ?? turn).known,
     evicted: [],
     isStudents: true,
@@ -90,6 +96,8 @@ export function toPictureScene({
       victims.map(({ name }) => name),
     ),
     upcoming: last?.known.upcoming.filter((pod) => !isPresent(pod)) ?? [],
+    isPreempting: last?.kind === 'preempt',
+    hasUpcomingRow: Boolean(turns[0]?.known.upcoming.length),
     isStudents,
     isVeiled,
     evictions,

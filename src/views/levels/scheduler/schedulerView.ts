@@ -12,8 +12,7 @@ import type {
 } from '../../../scenario/levels/roles/scheduler';
 import type { PlayedTurn } from '../../../scenario/levels/types';
 import { LEAVE_PENDING } from '../../../sim/control-plane/scheduler/moves';
-import { formatCpu } from '../../scheduler/lesson-placement/placementTexts';
-import { getPlainName } from '../../scheduler/node-columns/podBlock';
+import { formatCpu, getPlainName } from '../../scheduler/node-columns/podBlock';
 import {
   type SchedulerLevelTexts,
   schedulerLevelTexts,

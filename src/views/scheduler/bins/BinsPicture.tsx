@@ -19,9 +19,10 @@ import { getMinLabelSize } from '../../../viz/labelSize';
 import { highlightMarks } from '../../../viz/marks';
 import type { HandleEvent } from '../../../viz/useHandles';
 import { readUsersVerdict } from '../../map/usersLine';
+import { interpolateStages } from '../node-columns/pictureMotion';
 import { listClusterCpuChoices, listMemoryChoices } from './binsControls';
 import { type BinsInput, readCluster } from './binsModel';
-import { applyCaption, blendBins, getCaptionPhases, getMotionShare } from './binsMotion';
+import { applyCaption, getCaptionPhases, getMotionShare } from './binsMotion';
 import { binsTexts } from './binsTexts';
 import { getNextPodName, POD_RULES, type PodRule } from './draftPod';
 import { fitBins, getNodePage, layoutSchedulerBins } from './layoutSchedulerBins';
@@ -107,7 +108,7 @@ export function BinsPicture({ instant, size: box, variant }: PanelProps) {
   // Without its button, as in an export, the drafted pod would look like one of the cluster's.
   const hidesDraft = useContext(TouchContext)?.allows({ do: 'apply' }) === false;
   const canvas = useMemo(() => {
-    const marks = share < 1 ? blendBins(from, to, share) : to;
+    const marks = share < 1 ? interpolateStages([from, to], share) : to;
     return {
       ...input.size,
       marks: hidesDraft ? marks.filter(({ key }) => key !== 'draft') : marks,

@@ -188,7 +188,7 @@ export function isWaiting({ attempt, phase }: BinsInput, pod: PodView): boolean 
 }
 
 /** Spells a generated name as the map does, such as `shop pk`. */
-export function getShortName({ name }: PodView): string {
+function getShortName({ name }: PodView): string {
   return formatPodName(name, shortenPodNames([name])).replace('-…', ' ');
 }
 

@@ -1,13 +1,11 @@
 /**
- * Animates a scheduling attempt in BinsPicture.tsx. An attempt takes about a millisecond, so
+ * Chooses the phases of a scheduling attempt in BinsPicture.tsx. An attempt takes about a millisecond, so
  * simulated time pauses while one caption per phase (queue, filter, score, bind) drives the motion.
  */
 
 import type { BinsDetails } from '../../../explain/captions/scheduler/bins/types';
 import type { Caption } from '../../../explain/captions/types';
 import type { AttemptVerdicts } from '../../../sim/cluster/inspection/scheduler/verdicts';
-import { interpolateMarks } from '../../../viz/interpolateMarks';
-import type { Mark } from '../../../viz/marks';
 import type { BinsCluster, BinsInput, Phase } from './binsModel';
 
 const MOTION_SECONDS = 1.1;
@@ -50,32 +48,4 @@ export function getCaptionPhases(caption: Caption | undefined): readonly [Phase,
  */
 export function getMotionShare({ holdSeconds }: Caption, progress: number): number {
   return Math.min(1, progress * Math.max(1, holdSeconds / MOTION_SECONDS));
-}
-
-/**
- * Interpolates between two layouts; `share` is from 0 to 1. Pods move smoothly, existing node
- * results (verdicts) and arrows switch at once, and new results appear one after another.
- */
-export function blendBins(from: readonly Mark[], to: readonly Mark[], share: number): Mark[] {
-  const verdicts = to.filter(({ key }) => key.startsWith('verdict/'));
-  const timed = to.map((mark): Mark => {
-    const turn = verdicts.indexOf(mark);
-    if (turn < 0) return mark;
-    return { ...mark, timeSpan: [turn / verdicts.length, (turn + 0.5) / verdicts.length] };
-  });
-  const finalByKey = new Map(to.map((mark) => [mark.key, mark]));
-  const start = from.map((mark) =>
-    /^(verdict|line)\//.test(mark.key) ? (finalByKey.get(mark.key) ?? mark) : mark,
-  );
-  return interpolateMarks(start, timed, share).map((mark) => {
-    const growth = mark.height - (finalByKey.get(mark.key) ?? mark).height;
-    const isTraveling = mark.key.startsWith('pod/') && Math.abs(growth) > 0.01;
-    return isTraveling ? keepOnlyName(mark) : mark;
-  });
-}
-
-/** Keeps only the name of a moving pod, because its other texts may not fit while it resizes. */
-function keepOnlyName(mark: Mark): Mark {
-  const texts = (mark.texts ?? []).slice(0, 1).map((name) => ({ ...name, y: mark.height / 2 }));
-  return { ...mark, parts: [], texts };
 }

@@ -26,7 +26,6 @@ import { SAMPLE_LABEL, SAMPLE_TAINT, toggleSampleLabel } from './draftPod';
 
 /** Controllers manage these taints, and would put them back at once. */
 const MANAGED_TAINT = /^node\.(cloudprovider\.)?kubernetes\.io\//;
-const POWER_INSET = 16;
 const POWER_GAP = 1;
 const TOGGLE_GAP = 4;
 const MAX_TOGGLE_WIDTH = 84;
@@ -60,29 +59,28 @@ function toPlacedBlock({ lang }: BinsInput, pod: PodView, { isOff }: BinNode): P
     : { ...block, state: 'failing' };
 }
 
-/**
- * The power handle is in the node's `box`, and its toggles are in `row`. A narrow node has
- * both in `row`. Where controls are few, only a node that is off has one.
- */
+/** Where controls are few, only a node that is off has a power handle. */
+export function offersPower(input: BinsInput, node: BinNode): boolean {
+  return node.hasPowerHandle && (node.isOff === true || !hasFewControls(input));
+}
+
+/** Fills the row below a node with its toggles, and with the power handle that it had no room for. */
 export function layoutNodeHandles(
   input: BinsInput,
   node: BinNode,
-  box: Area,
-  row: Area | null,
+  row: Area,
+  needsPower: boolean,
 ): Mark[] {
-  const { lang, users } = input;
   const { name, isOff = false } = node;
-  const isNarrow = box.width < MIN_WIDTH_FOR_POWER;
-  const corner = { x: box.x + box.width - POWER_INSET, y: box.y + POWER_INSET };
-  const hasPower = node.hasPowerHandle && (isOff || !hasFewControls(input));
-  const hasToggles = row !== null && !users && !node.isJoining;
-  const sharesRow = hasToggles && isNarrow && hasPower;
-  const [toggleRow, powerRow] = sharesRow
-    ? splitRow(row, [{}, 2 * HANDLE_RADIUS], { gap: POWER_GAP })
-    : [row, row];
-  const center = isNarrow ? powerRow && getCenter(powerRow) : corner;
-  const power = hasPower && center ? [createPowerHandle(name, isOff, center, lang)] : [];
-  return hasToggles && toggleRow ? [...power, ...layoutToggles(input, node, toggleRow)] : power;
+  const hasToggles = !input.users && !node.isJoining;
+  const [toggleRow, powerRow] =
+    hasToggles && needsPower
+      ? splitRow(row, [{}, 2 * HANDLE_RADIUS], { gap: POWER_GAP })
+      : [row, row];
+  return [
+    ...(needsPower ? [createPowerHandle(name, isOff, getCenter(powerRow), input.lang)] : []),
+    ...(hasToggles ? layoutToggles(input, node, toggleRow) : []),
+  ];
 }
 
 /** The label's toggle appears once a node has the label or the draft asks for it. Cards always have it. */

@@ -41,11 +41,7 @@ const en = {
   cannotStart: 'cannot start',
 
   schedulerLabel: 'kube-scheduler chooses a node for each pod that waits here.',
-  arriving: (pod: string) => `${pod} is on its way`,
   notWorking: 'not scheduling',
-  morePods: (count: number) => `+${count}`,
-  morePodsLabel: (names: string) => `Also Pending: ${names}`,
-  fitsNowhere: 'no node fits',
   passes: (node: string) => `${node} passed every filter.`,
   total: 'Score',
 };
@@ -93,11 +89,7 @@ const ko: BinsTexts = {
   cannotStart: '시작 불가',
 
   schedulerLabel: 'kube-scheduler가 여기서 기다리는 파드마다 노드를 골라요.',
-  arriving: (pod) => `${pod} 오는 중`,
   notWorking: '동작 안 함',
-  morePods: (count) => `+${count}개`,
-  morePodsLabel: (names) => `그 밖의 Pending 파드: ${names}`,
-  fitsNowhere: '맞는 노드 없음',
   passes: (node) => `${node} 노드는 모든 필터를 통과했어요.`,
   total: '합계',
 };

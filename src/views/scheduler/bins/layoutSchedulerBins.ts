@@ -17,14 +17,20 @@ import { createLabelMark } from '../../../viz/kit/label';
 import type { Mark } from '../../../viz/marks';
 import { measureMarks, placeRow, splitRow, splitStack } from '../../../viz/stack';
 import { layoutUsersLine } from '../../map/usersLine';
-import { createDeleteHandle } from '../clusterHandles';
-import { layoutNodeColumns } from '../node-columns/layoutNodeColumns';
+import { createPowerHandle, layoutClusterHandles } from '../clusterHandles';
+import {
+  layoutNodeColumns,
+  MIN_WIDTH_FOR_POWER,
+  type NodeColumn,
+} from '../node-columns/layoutNodeColumns';
+import { layoutPicture, splitRows } from '../node-columns/layoutPicture';
+import { QUEUE_HEIGHT } from '../node-columns/layoutQueue';
 import { ZONE_FRAME_HEIGHT } from '../node-columns/placeColumns';
-import { findDeleteCenter } from '../node-columns/podBlock';
 import { GAUGE_HEIGHT } from '../node-columns/resourceGauge';
 import { schedulerLevelTexts } from '../node-columns/schedulerTexts';
-import { layoutScoreLines, SCORE_LINE_HEIGHT } from '../node-columns/scoreLines';
-import { VERDICT_HEIGHT } from '../node-columns/verdictTag';
+import { SCORE_LINE_HEIGHT } from '../node-columns/scoreLines';
+import { VERDICT_PITCH } from '../node-columns/verdictTag';
+import { getUnfoldedScores, readAttempt, readQueue } from './binsAttempt';
 import { BUTTON_HEIGHT, CONTROLS_HEIGHT, layoutControls } from './binsControls';
 import {
   type BinNode,
@@ -34,11 +40,9 @@ import {
   MIN_WIDTH_FOR_SIDE,
   showsMemory,
 } from './binsModel';
-import { buildAddNodeButton, buildColumn, layoutNodeHandles } from './binsNodes';
+import { buildAddNodeButton, buildColumn, layoutNodeHandles, offersPower } from './binsNodes';
 import { layoutOptions, layoutStrategy } from './binsOptions';
-import { layoutQueue } from './binsQueue';
 import { binsTexts } from './binsTexts';
-import { getUnfoldedScores, layoutVerdict } from './binsVerdicts';
 
 /** The smallest canvas on which nothing is cramped. */
 const ROOMY_CANVAS = { width: 600, height: 310 };
@@ -56,7 +60,8 @@ const MIN_BINS_HEIGHT_FOR_DEFAULT_ZONES = 165;
 /** Plugins share a line of points rather than leave the nodes less than this. */
 const MIN_BINS_HEIGHT_BELOW_SCORES = 52;
 const STRATEGY_WIDTH = 140;
-const GAP = { aboveBins: 4, belowBins: 5, besideQueue: 6 };
+const POWER_SPACE = 24;
+const GAP = { belowBins: 5, besideQueue: 6 };
 
 /** Returns the scale of the drawing in a box, and the size of its canvas. */
 export function fitBins(box: Size, minFontSize: number): { scale: number; size: Size } {
@@ -83,21 +88,16 @@ function arrange(input: BinsInput) {
   const [controls, picture] = hasSide
     ? splitRow(inside, [clamp(0.21 * width, 136, 160), {}], { gap: 2 * padding })
     : splitStack(inside, [controlsHeight, {}], { gap: 2 * padding });
-  const [queueHeight, arrowHeight] = [isTall ? 48 : 44, isRoomy ? 22 : 14];
-  const [queue, , verdicts, , belowVerdicts] = splitStack(picture, [
-    queueHeight,
-    arrowHeight,
-    VERDICT_HEIGHT,
-    GAP.aboveBins,
-    {},
-  ]);
+  const heights = { queue: QUEUE_HEIGHT.twoLines, verdicts: VERDICT_PITCH };
+  const belowVerdicts = splitRows(picture, heights).nodes;
   const spareLines = Math.floor(
     (belowVerdicts.height - MIN_BINS_HEIGHT_BELOW_SCORES) / SCORE_LINE_HEIGHT,
   );
   // One line is for the sum.
   const scores = getUnfoldedScores(input, Math.max(1, spareLines - 1));
   const scoresHeight = scores ? (scores.lines.length + 1) * SCORE_LINE_HEIGHT : 0;
-  const [points, nodes] = splitStack(belowVerdicts, [scoresHeight, {}]);
+  const rows = splitRows(picture, { ...heights, scores: scoresHeight });
+  const { nodes } = rows;
   const [aboveToggles, toggles] = splitStack(nodes, [{}, TOGGLES_HEIGHT], { gap: GAP.belowBins });
   const room = aboveToggles.height;
   const isCramped = scores !== undefined && nodes.height < MIN_BINS_HEIGHT;
@@ -111,10 +111,9 @@ function arrange(input: BinsInput) {
   return {
     inside,
     controls,
-    queue,
-    verdicts,
+    queue: rows.queue,
+    rows,
     scores,
-    points,
     toggles,
     bins,
     hasToggles,
@@ -145,68 +144,78 @@ export function layoutSchedulerBins(input: BinsInput): Mark[] {
   // Unless they fit beside the picture, the options take its place.
   if (input.isChoosingRule && !areas.fitsOptions) return layoutOptions(input, areas.inside, false);
   const { nodes } = getNodePage(input, areas);
-  const columns = layoutColumns(input, nodes, areas);
-  const controls = input.isChoosingRule
-    ? layoutOptions(input, areas.controls, true)
-    : layoutControls(input, areas.controls, columns.cpuHeight);
+  const { cluster, users, lang } = input;
   const queueControl = input.isChoosingRule
     ? layoutStrategy(input, { ...areas.queue, width: STRATEGY_WIDTH })
     : layoutNodeButton(input, areas);
   const [band, corner] = splitRow(areas.queue, [{}, measureMarks(queueControl).width], {
     gap: GAP.besideQueue,
   });
-  const queue = layoutQueue(input, band);
-  const from = { x: areas.queue.x + 24, y: areas.queue.y + areas.queue.height };
-  const aroundNodes = nodes.flatMap((node) => {
-    const box = columns.marks.find(({ key }) => key === `node/${node.name}`) ?? areas.bins;
-    const { x, width } = box;
-    return [
-      ...layoutVerdict(input, node.name, from, { ...areas.verdicts, x, width }),
-      ...(areas.scores
-        ? layoutScoreLines(areas.scores, node.name, { ...areas.points, x, width })
-        : []),
-      ...layoutNodeHandles(
-        input,
-        node,
-        box,
-        areas.hasToggles ? { ...areas.toggles, x, width } : null,
-      ),
-    ];
-  });
+  const power = layoutSchedulerPower(input, band);
+  const columns = buildColumns(input, nodes, areas);
+  const picture = layoutPicture(
+    {
+      queues: [{ ...readQueue(input), reservedWidth: power.length * POWER_SPACE }],
+      columns,
+      attempt: readAttempt(input),
+      scores: areas.scores,
+      lang,
+    },
+    { ...areas.rows, queue: band, nodes: areas.bins },
+  );
+  const controls = input.isChoosingRule
+    ? layoutOptions(input, areas.controls, true)
+    : layoutControls(input, areas.controls, picture.nodes.cpuHeight);
+  const noNodes = { id: 'no nodes', text: binsTexts[lang].noNodes, style: 'middle quiet' };
   const usersStart = { x: areas.toggles.x, y: getCenter(areas.toggles).y };
   const marks = [
     ...controls,
-    ...columns.marks,
-    ...aroundNodes,
+    ...(columns.length > 0
+      ? picture.nodes.marks
+      : [createLabelMark(noNodes, getCenter(areas.bins))]),
+    ...picture.verdicts,
+    ...picture.scores,
     ...layoutDestination(input, nodes, areas),
-    ...queue,
+    ...picture.queue,
+    ...power,
     ...placeRow(corner, queueControl),
-    ...(input.users ? layoutUsersLine(input.users, usersStart, input.lang) : []),
+    ...(users ? layoutUsersLine(users, usersStart, lang) : []),
   ];
   const draft = input.phase === 'draft' && controls.find(({ key }) => key === 'draft');
   const podId = input.arrivingPod ?? input.attempt?.podId;
-  // The chosen line and the pod that travels come last, so that nothing covers them.
-  const isOnTop = ({ key }: Mark) => Number(key === podId || key.startsWith('choice/'));
+  // The pod that travels comes last, so that nothing covers it.
   const ordered = marks
     .map((mark) => (draft && mark.key === podId ? { ...mark, ...toArea(draft) } : mark))
-    .sort((a, b) => isOnTop(a) - isOnTop(b));
-  return hasFewControls(input) ? ordered : [...ordered, ...layoutDeleteHandles(input, ordered)];
+    .sort((a, b) => Number(a.key === podId) - Number(b.key === podId));
+  const isWide = picture.nodes.areas.every(({ width }) => width >= MIN_WIDTH_FOR_POWER);
+  const machines = nodes.filter((node) => offersPower(input, node));
+  const deletable = hasFewControls(input) ? [] : cluster.pods.filter(({ isEnding }) => !isEnding);
+  const handles = layoutClusterHandles(ordered, isWide ? machines : [], deletable, lang);
+  const toggles = (areas.hasToggles ? nodes : []).flatMap((node, i) => {
+    const column = picture.nodes.areas[i];
+    if (column === undefined) return [];
+    const needsPower =
+      machines.includes(node) && handles.every(({ key }) => key !== `power/${node.name}`);
+    const row = { ...areas.toggles, x: column.x, width: column.width };
+    return layoutNodeHandles(input, node, row, needsPower);
+  });
+  return [...ordered, ...handles, ...toggles];
+}
+
+function layoutSchedulerPower({ cluster, lang }: BinsInput, band: Area): Mark[] {
+  const { isSchedulerOff, reconfigureTarget } = cluster;
+  if (isSchedulerOff === null) return [];
+  const center = { x: band.x + band.width - POWER_SPACE / 2 - 4, y: getCenter(band).y };
+  return [createPowerHandle(reconfigureTarget ?? 'scheduler', isSchedulerOff, center, lang)];
 }
 
 function toArea({ x, y, width, height }: Mark): Area {
   return { x, y, width, height };
 }
 
-function layoutColumns(input: BinsInput, nodes: readonly BinNode[], areas: Areas) {
-  const { bins: box, hasZones } = areas;
-  if (nodes.some(({ milliCpu }) => milliCpu > 0)) {
-    const columns = nodes.map((node) =>
-      buildColumn(input, hasZones ? node : { ...node, zone: '' }),
-    );
-    return layoutNodeColumns(columns, box, schedulerLevelTexts[input.lang]);
-  }
-  const label = { id: 'no nodes', text: binsTexts[input.lang].noNodes, style: 'middle quiet' };
-  return { marks: [createLabelMark(label, getCenter(box))], cpuHeight: 30 };
+function buildColumns(input: BinsInput, nodes: readonly BinNode[], areas: Areas): NodeColumn[] {
+  if (nodes.every(({ milliCpu }) => milliCpu === 0)) return [];
+  return nodes.map((node) => buildColumn(input, areas.hasZones ? node : { ...node, zone: '' }));
 }
 
 /** Outlines the space that the pod will take on the chosen node. */
@@ -216,7 +225,8 @@ function layoutDestination(input: BinsInput, nodes: readonly BinNode[], areas: A
   if (input.phase !== 'score' || !attempt?.node || pod === undefined) return [];
   const pods = [...cluster.pods.filter((other) => other !== pod), { ...pod, node: attempt.node }];
   const bound: BinsInput = { ...input, phase: 'done', cluster: { ...cluster, pods } };
-  return layoutColumns(bound, nodes, areas)
+  const columns = buildColumns(bound, nodes, areas);
+  return layoutNodeColumns(columns, areas.bins, schedulerLevelTexts[input.lang])
     .marks.filter(({ key }) => key === pod.id)
     .map((mark) => ({
       ...toArea(mark),
@@ -243,13 +253,4 @@ function layoutNodeButton(input: BinsInput, areas: Areas): Mark[] {
   }
   const item = buildAddNodeButton(input);
   return item && !input.users && !hasFewControls(input) ? create(item) : [];
-}
-
-function layoutDeleteHandles({ cluster, lang }: BinsInput, marks: readonly Mark[]): Mark[] {
-  const marksByKey = new Map(marks.map((mark) => [mark.key, mark]));
-  return cluster.pods.flatMap((pod) => {
-    const mark = marksByKey.get(pod.id);
-    const center = mark && findDeleteCenter(mark);
-    return center && !pod.isEnding ? [createDeleteHandle(pod, center, lang)] : [];
-  });
 }

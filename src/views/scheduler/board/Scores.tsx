@@ -25,7 +25,7 @@ export function ScoreVerdict({ score, isChosen, isTied, lang }: ScoreVerdictProp
   const wordings = verdictTexts[lang].score(score.total);
   const outcome = isChosen ? 'chosen' : 'feasible';
   const tag = createVerdictTag(
-    { id: score.node, label: wordings[0] ?? '', wordings, outcome },
+    { domain: score.node, label: wordings[0] ?? '', wordings, outcome },
     COLUMN,
   );
   return (

@@ -3,10 +3,9 @@ import { type PointerEvent, useState } from 'react';
 import type { FigureProps } from '../../../hooks/viewProps';
 import { Drawing } from '../../../viz/Drawing';
 import { drawMarks } from '../../../viz/drawMarks';
-import { interpolateMarks } from '../../../viz/interpolateMarks';
-import { interpolateInTwoParts, isBindingScoredPod } from './bindingMotion';
+import { interpolateStages } from '../node-columns/pictureMotion';
 import { createCachedLayout } from './placementCache';
-import { getPlacementScale, scaleBounds } from './placementContext';
+import { getPlacementScale, isBindingScoredPod, scaleBounds } from './placementContext';
 import { texts } from './placementTexts';
 
 /** Lesson figure of pods and the nodes that they can or cannot be scheduled on. */
@@ -34,11 +33,9 @@ export default function PlacementFigure(props: FigureProps) {
   // The totals and the choice appear first, and only then does the pod leave for its node.
   const decided =
     transition && isBindingScoredPod(input, transition.objects)
-      ? layoutDecided({ ...input, show: new Set([...show, 'sums']) })
-      : undefined;
-  const marks = decided
-    ? interpolateInTwoParts(from, decided, to ?? from, share)
-    : interpolateMarks(from, to ?? from, share);
+      ? [layoutDecided({ ...input, show: new Set([...show, 'sums']) })]
+      : [];
+  const marks = to ? interpolateStages([from, ...decided, to], share) : from;
   // Hovering over a message fragment highlights its nodes.
   function onPointerOver({ target }: PointerEvent): void {
     const fragment =

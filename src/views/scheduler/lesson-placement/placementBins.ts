@@ -6,8 +6,11 @@
 
 import { getColumn } from '../../../viz/arrange';
 import type { Area } from '../../../viz/geometry';
+import { createLabelMark } from '../../../viz/kit/label';
 import { assignLayer, type Mark } from '../../../viz/marks';
 import { measureMarks, placeRow, splitRow, splitStack } from '../../../viz/stack';
+import type { NodeLayout } from '../node-columns/layoutNodeColumns';
+import { ARROW_HEIGHT, layoutPicture, splitRows } from '../node-columns/layoutPicture';
 import { ZONE_FRAME_HEIGHT } from '../node-columns/placeColumns';
 import { layoutEvictedPods } from './evictedPods';
 import { markLabelChanges } from './labelChanges';
@@ -19,16 +22,17 @@ import {
   type PlacementContext,
 } from './placementContext';
 import { layoutControlCards, measureControlCards } from './placementControls';
-import { layoutNodes, type NodeLayout } from './placementNodes';
-import { layoutQueues, measureQueues } from './placementQueue';
+import { describeElapsedTime } from './placementItems';
+import { assignNodeLayers, readColumns, readGrid } from './placementNodes';
+import { measureBand, measureQueues, readQueues } from './placementQueue';
 import { layoutPodRules } from './placementRules';
 import { layoutSchedulerNotes } from './placementSchedulers';
-import { layoutScores, layoutSurplusTitle, measureScores } from './placementScores';
+import { layoutSurplusTitle, measureScores, readScores } from './placementScores';
 import { layoutConstraint, layoutCount, layoutFirstRejection } from './placementSpread';
 import { layoutTopology } from './placementTopology';
 import { layoutTraffic } from './placementTraffic';
 import { layoutUsageGauges } from './placementUsage';
-import { layoutVerdicts, measureVerdicts } from './placementVerdicts';
+import { measureVerdicts, readAttempt } from './placementVerdicts';
 import {
   layoutReadyCount,
   layoutRolloutTags,
@@ -43,7 +47,6 @@ const GAP = 8;
 const RULES = { width: 148, height: 36 };
 /** The layers that need the area for the pods' scheduling rules. */
 const RULE_LAYERS = ['rules', 'needs', 'nomination', 'spread'];
-const ARROW_HEIGHT = 14;
 const SURPLUS_TITLE_HEIGHT = 18;
 const COUNT_HEIGHT = 20;
 const TRAFFIC_HEIGHT = 66;
@@ -59,17 +62,28 @@ export function layoutLessonBins(ctx: PlacementContext, space: Area): Mark[] {
   const [side, rest] = splitOffSide(ctx, space);
   const [main, notes] = splitOffNotes(ctx, rest);
   const rows = arrangeRows(ctx, main);
-  const shownNodes = hasUsage(ctx) ? ctx.nodes.slice(0, 1) : ctx.nodes;
-  const nodes = layoutNodes({ ...ctx, nodes: shownNodes }, rows.bins, rows);
+  const shown = hasUsage(ctx) ? { ...ctx, nodes: ctx.nodes.slice(0, 1) } : ctx;
+  const hasQueue = !sharesQueueRow(ctx) || findScoredPod(ctx) === undefined;
+  const hasResults = rows.verdicts.height > 0 && !(hasQueue && sharesQueueRow(ctx));
+  const picture = layoutPicture(
+    {
+      queues: hasQueue ? readQueues(ctx) : [],
+      columns: readColumns(shown, rows.nodes),
+      grid: { ...readGrid(shown, rows.nodes), ...rows.grid },
+      attempt: hasResults ? readAttempt(ctx, hasQueue) : undefined,
+      scores: hasResults && rows.scores.height > 0 ? readScores(ctx) : undefined,
+      lang: ctx.lang,
+    },
+    rows,
+  );
+  const nodes = { ...picture.nodes, marks: assignNodeLayers(ctx, picture.nodes.marks) };
   const { domains } = nodes;
-  const isQueueReplaced = sharesQueueRow(ctx) && findScoredPod(ctx) !== undefined;
-  const queues = isQueueReplaced ? undefined : layoutQueues(ctx, rows.queue);
-  const hasResults = rows.verdicts.height > 0 && (isQueueReplaced || !sharesQueueRow(ctx));
   return raisePods([
     ...layoutSide(ctx, side),
-    ...(queues?.marks ?? layoutSurplusTitle(ctx, rows.queue)),
-    ...(hasResults ? layoutVerdicts(ctx, domains, rows.verdicts, queues?.port) : []),
-    ...(hasResults ? layoutScores(ctx, nodes.marks, rows.scores) : []),
+    ...assignLayer('waiting', picture.queue),
+    ...(hasQueue ? layoutClock(ctx, rows.queue) : layoutSurplusTitle(ctx, rows.queue)),
+    ...assignLayer(getVerdictLayer(ctx.show) ?? '', picture.verdicts),
+    ...assignLayer(ctx.show.has('rope') ? 'rope' : 'terms', picture.scores),
     ...annotateNodes(ctx, nodes),
     ...domains.flatMap((domain) => layoutCount(ctx, domain, rows.counts)),
     ...(ctx.show.has('talk') ? layoutTraffic(ctx, nodes.marks, rows.traffic) : []),
@@ -77,6 +91,12 @@ export function layoutLessonBins(ctx: PlacementContext, space: Area): Mark[] {
     ...(ctx.show.has('rollout') ? layoutReadyCount(ctx, rows.readyCount) : []),
     ...notes,
   ]);
+}
+
+/** The time since the last command stands at the end of the first queue. */
+function layoutClock(ctx: PlacementContext, { x, y, width }: Area): Mark[] {
+  const item = ctx.show.has('later') && describeElapsedTime(ctx);
+  return item ? [createLabelMark(item, { x: x + width - GAP, y: y + measureBand(ctx) / 2 })] : [];
 }
 
 /**
@@ -176,26 +196,17 @@ function arrangeRows(ctx: PlacementContext, space: Area) {
     MIN_NODE_HEIGHT[getVerdictLayer(show) ? 'cramped' : 'roomy'] +
     footHeight;
   const hasVerdicts = getVerdictLayer(allLayers) !== undefined && neededHeight <= belowQueue.height;
-  const [, verdicts, scores, bins] = splitStack(
+  const rows = splitRows(
     belowQueue,
-    hasVerdicts ? [arrowHeight, verdictHeight, scoreHeight, {}] : [GAP, 0, 0, {}],
+    hasVerdicts
+      ? { arrows: arrowHeight, verdicts: verdictHeight, scores: scoreHeight }
+      : { arrows: GAP },
   );
-  const [, traffic, counts] = splitStack(bins, [{}, trafficHeight, countHeight]);
-  const rowGap = Math.max(GAP / 2, verdicts.height + 2);
-  const rowCount = scoreHeight > 0 ? 1 : countNodeRows(ctx, bins, rowGap);
-  return {
-    queue,
-    verdicts,
-    scores,
-    bins,
-    traffic,
-    counts,
-    reasons,
-    readyCount,
-    footHeight,
-    rowCount,
-    rowGap,
-  };
+  const [, traffic, counts] = splitStack(rows.nodes, [{}, trafficHeight, countHeight]);
+  const rowGap = Math.max(GAP / 2, rows.verdicts.height + 2);
+  const rowCount = scoreHeight > 0 ? 1 : countNodeRows(ctx, rows.nodes, rowGap);
+  const grid = { footHeight, rowCount, rowGap };
+  return { ...rows, queue, traffic, counts, reasons, readyCount, grid };
 }
 
 /** Nodes that do not fit side by side continue in further rows, unless zones order them. */

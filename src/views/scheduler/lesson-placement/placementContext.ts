@@ -125,6 +125,18 @@ export function getPlacementSubjects(
   return { nodes, pods, deployments, firstRefusal, evictions, podGroups, subject, review };
 }
 
+/** Whether the step shows the points of a waiting pod that has its node in `next`. */
+export function isBindingScoredPod(
+  { instant, show }: PlacementInput,
+  next: PlacementInput['instant']['objects'],
+): boolean {
+  if (!show.has('terms') || show.has('spread')) return false;
+  const { subject, review } = getPlacementSubjects(instant, show);
+  if (subject === null || !isUnscheduled(subject) || !review?.node) return false;
+  const { pods } = getPlacementSubjects({ ...instant, objects: next }, show);
+  return pods.some((item) => item.id === subject.id && !isUnscheduled(item));
+}
+
 export function compareByAge(a: PlacementPod, b: PlacementPod): number {
   return a.createdAt - b.createdAt || (a.id < b.id ? -1 : 1);
 }

@@ -13,7 +13,7 @@ import type {
 import type { NodeReview } from '../../../sim/control-plane/scheduler/types';
 import { podToleratesTaint } from '../../../sim/kube/api/helpers/taints';
 import type { Taint } from '../../../sim/kube/api/types';
-import type { Area, Point } from '../../../viz/geometry';
+import type { Point } from '../../../viz/geometry';
 import { getStoredPodState, getWorkloadTone } from '../../../viz/kit/describePods';
 import type { LabelItem } from '../../../viz/kit/label';
 import { createNodeMark, type NodeItem } from '../../../viz/kit/node';
@@ -22,6 +22,8 @@ import { createPodMark, type PodItem } from '../../../viz/kit/pod';
 import { createTagMark, type TagItem } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
 import { measureText } from '../../../viz/text';
+import { formatCpu } from '../node-columns/podBlock';
+import { schedulerLevelTexts } from '../node-columns/schedulerTexts';
 import { comparisonTexts } from './comparisonTexts';
 import {
   findFilterResult,
@@ -32,7 +34,6 @@ import {
   type PlacementContext,
   type Spread,
 } from './placementContext';
-import { formatCpu } from './placementTexts';
 import { formatAmount } from './resourceTexts';
 import { describeStrength } from './rolloutPods';
 
@@ -79,7 +80,11 @@ export function buildPodItem(ctx: PlacementContext, item: PlacementPod): PodItem
     status: getPodNote(ctx, item),
     // A pod without power is an entity of its own, because its view still reports it as healthy.
     ...(isHostOff(ctx, spec.nodeName)
-      ? { state: 'failing', entity: `dark-${metadata.name}`, label: `${label} ${labels.outage}` }
+      ? {
+          state: 'failing',
+          entity: `dark-${metadata.name}`,
+          label: `${label} ${schedulerLevelTexts[ctx.lang].outage}`,
+        }
       : { state, entity: item.id, label }),
   };
 }
@@ -259,18 +264,6 @@ export function layoutNodeLine(ctx: PlacementContext, width: number, fontSize: n
     createNodeMark({ ...item, ...bar }, { ...origin, width, height: 32 * unit }, fontSize),
     ...content,
   ];
-}
-
-const CELL_PITCH = 15;
-
-/** Draws as many pods as fit, each as an icon. */
-export function layoutCells(pods: readonly PodItem[], { x, y, width, height }: Area): Mark[] {
-  const count = (length: number) => Math.max(0, Math.floor(length / CELL_PITCH));
-  const columns = count(width);
-  return pods.slice(0, columns * count(height)).map((pod, i) => {
-    const at = { x: x + (i % columns) * CELL_PITCH, y: y + Math.floor(i / columns) * CELL_PITCH };
-    return createPodMark(pod, at, { size: 'cell', width: CELL_PITCH - 1 });
-  });
 }
 
 /** The time since the latest command, for steps whose point is that nothing happens. */

@@ -8,6 +8,7 @@ import { type Area, area } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';
 import { highlightMarks, type Mark } from '../../../viz/marks';
 import { layoutWithOmissions, type PartialLayout } from '../../../viz/omissions';
+import { layoutClusterHandles } from '../clusterHandles';
 import { layoutLessonBins } from './placementBins';
 import {
   createPlacementContext,
@@ -17,8 +18,7 @@ import {
   type PlacementInput,
 } from './placementContext';
 import { layoutFooter } from './placementFooter';
-import { layoutHandles } from './placementHandles';
-import { describeElapsedTime } from './placementItems';
+import { describeElapsedTime, getPodMarkKey } from './placementItems';
 import { layoutLimits } from './placementLimits';
 import { layoutMemory } from './placementMemory';
 import { findOmissions } from './placementOmissions';
@@ -43,7 +43,11 @@ export function layoutPlacement(input: PlacementInput): readonly Mark[] {
     ...(arrange === layoutLimits ? layoutElapsedTime(ctx, inside) : []),
   ].filter(({ layer }) => layer === '' || show.has(layer));
   const highlighted = [input.selection, ...footer.countedNodeIds].reduce(highlightMarks, marks);
-  return [...highlighted, ...layoutHandles(ctx, marks)];
+  // An experiment's pods keep no room for a delete button.
+  const deletable = (show.has('controls') ? [] : ctx.pods)
+    .filter(({ pod }) => !pod.metadata.deletionTimestamp)
+    .map((item) => ({ ...item.pod.metadata, id: getPodMarkKey(ctx, item) }));
+  return [...highlighted, ...layoutClusterHandles(marks, ctx.kubelets, deletable, ctx.lang)];
 }
 
 /** Limits and memory pressure are about one node's kernel and kubelet, and have their own layouts. */

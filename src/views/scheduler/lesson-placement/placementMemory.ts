@@ -16,8 +16,8 @@ import { buildRect } from '../../../viz/kit/paths';
 import type { Mark } from '../../../viz/marks';
 import { keepHighest } from '../../../viz/omissions';
 import { splitRow, splitStack } from '../../../viz/stack';
-import { fillColumns, type NodeColumn } from '../node-columns/layoutNodeColumns';
-import { schedulerLevelTexts } from '../node-columns/schedulerTexts';
+import type { NodeColumn } from '../node-columns/layoutNodeColumns';
+import { layoutPicture, splitRows } from '../node-columns/layoutPicture';
 import {
   compareByAge,
   hasTerminated,
@@ -26,7 +26,7 @@ import {
 } from './placementContext';
 import { buildPodItem, getPodMarkKey } from './placementItems';
 import { toBlock, toPictureNode } from './placementNodes';
-import { layoutQueues, measureQueues } from './placementQueue';
+import { measureQueues, readQueues } from './placementQueue';
 
 const PADDING = 10;
 const HEADER_HEIGHT = 28;
@@ -51,9 +51,8 @@ const getUsedBytes = ({ memory }: PlacementNode, { pod }: PlacementPod) =>
 export function layoutMemory(ctx: PlacementContext, space: Area): Mark[] {
   const [node] = ctx.nodes;
   if (node?.memory === undefined) return [];
-  const [queue, box] = splitStack(space, [measureQueues(ctx), { max: MAX_NODE_HEIGHT }], {
-    gap: GAP,
-  });
+  const pictureRows = splitRows(space, { queue: measureQueues(ctx), arrows: GAP });
+  const [box] = splitStack(pictureRows.nodes, [{ max: MAX_NODE_HEIGHT }]);
   const rowsHeight = box.height - HEADER_HEIGHT - 2 * TOTAL.height - GAP;
   const pods = listRowPods(ctx, node, Math.floor(rowsHeight / MIN_ROW_HEIGHT));
   const column: NodeColumn = {
@@ -65,16 +64,19 @@ export function layoutMemory(ctx: PlacementContext, space: Area): Mark[] {
     reservedWidth: box.width - ROW.podWidth,
     slotCount: Math.max(ROW.usualCount, pods.length),
   };
-  const { marks } = fillColumns([column], [box], schedulerLevelTexts[ctx.lang]);
+  const { queue, nodes } = layoutPicture(
+    { queues: readQueues({ ...ctx, podGroups: [] }), columns: [column], lang: ctx.lang },
+    { ...pictureRows, nodes: box },
+  );
   const [, inside] = splitRow(box, [PADDING, {}, PADDING]);
   // All pods' bars share one scale.
   const fullBarBytes = Math.max(
     node.memory.capacityBytes / 2,
     ...ctx.pods.flatMap((item) => [item.requests.memory ?? 0, getUsedBytes(node, item)]),
   );
-  const drawn = [...layoutQueues({ ...ctx, podGroups: [] }, queue).marks, ...marks];
+  const drawn = [...queue, ...nodes.marks];
   const rows = pods.flatMap((item) => {
-    const block = marks.find(({ key }) => key === getPodMarkKey(ctx, item));
+    const block = nodes.marks.find(({ key }) => key === getPodMarkKey(ctx, item));
     if (block === undefined) return [];
     const [, row] = splitRow({ ...inside, y: block.y, height: block.height }, [
       ROW.podWidth - PADDING,

@@ -1,7 +1,4 @@
-/**
- * Draws the nodes of the lessons' scheduling figure as bins (columns that pods fill by their CPU
- * requests), with tags for labels and taints, inside the frames of their zones.
- */
+/** Chooses what the lessons' scheduling figure shows of each node and pod. */
 
 import type { PictureNode } from '../../../scenario/levels/roles/scheduler';
 import { sumBy } from '../../../sim/base/kernel/lists';
@@ -12,14 +9,10 @@ import type {
 import { MILLI_CPU_PER_CPU, toMilliValue } from '../../../sim/kube/api/quantity';
 import { ZONE_LABEL } from '../../../sim/kube/api/wellKnownNames';
 import { type Area, clamp } from '../../../viz/geometry';
-import { createFrameMark } from '../../../viz/kit/component';
-import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
-import { measureTag, type TagItem } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
-import { truncateEnd } from '../../../viz/text';
-import { countFittingTags, fillColumns, type NodeColumn } from '../node-columns/layoutNodeColumns';
-import { placeColumns, wrapColumns } from '../node-columns/placeColumns';
-import { DELETE_SPACE, type PodBlock } from '../node-columns/podBlock';
+import type { NodeColumn } from '../node-columns/layoutNodeColumns';
+import { MIN_ROOMY_PITCH, type NodeGrid } from '../node-columns/placeColumns';
+import { DELETE_SPACE, formatCpu, type PodBlock } from '../node-columns/podBlock';
 import type { ResourceGauge } from '../node-columns/resourceGauge';
 import { schedulerLevelTexts } from '../node-columns/schedulerTexts';
 import { buildErasedTags } from './labelChanges';
@@ -39,77 +32,41 @@ import {
   getPodMarkKey,
   getShortName,
 } from './placementItems';
-import { formatCpu } from './placementTexts';
 import { buildUsageTags, describeUsage, measureUsageGauge } from './placementUsage';
 import { describeVersion } from './rolloutPods';
 import { countCeilingSlots } from './spreadCounts';
 import { measureTaintMatch } from './taintMatch';
 
-/** The part of a column's width that a tag cannot use. */
-const TAG_MARGINS = 19;
-const MIN_ROOMY_PITCH = 100;
 const MAX_RELATIVE_WIDTH = 2.5;
 const TAINTED_WIDTH = 1.3;
-/** In a narrower node, the free CPU needs a line of its own. */
-const MIN_WIDTH_FOR_FREE_CPU = 154;
 const GAUGED_RESOURCES = ['memory', 'ephemeral-storage'] as const;
 
-/** What gets one verdict and one count: a node, or a zone whose pods a spread constraint counts. */
-export interface Domain {
-  readonly name: string;
-  readonly nodes: readonly PlacementNode[];
-  readonly box: Area;
-  /** How far its row of nodes is below the first. */
-  readonly rowOffset: number;
-}
-
-export interface NodeLayout {
-  readonly marks: readonly Mark[];
-  readonly domains: readonly Domain[];
-  readonly cpuHeight: number;
-}
-
-interface NodeRows {
-  /** The height to reserve below the nodes, inside their zones' frames. */
-  readonly footHeight?: number;
-  /** Only nodes without zones take more than one row. */
-  readonly rowCount?: number;
-  readonly rowGap?: number;
-}
-
-export function layoutNodes(ctx: PlacementContext, bounds: Area, rows: NodeRows = {}): NodeLayout {
-  const { footHeight = 0, rowCount = 1, rowGap = 0 } = rows;
-  const { nodes, allLayers } = ctx;
-  const hasFrames = allLayers.has('zones');
-  const nodeZones = nodes.map(
-    ({ node }) => (hasFrames && node.metadata.labels?.[ZONE_LABEL]) || '',
-  );
-  const isTight = bounds.width < nodes.length * MIN_ROOMY_PITCH;
-  const widths = listRelativeWidths(ctx, bounds);
-  const placed = placeColumns(nodeZones, bounds, { hasFrames, footHeight, isTight, widths });
-  const areas = rowCount > 1 ? wrapColumns(nodes.length, bounds, rowCount, rowGap) : placed.areas;
-  const zones = placed.zones.map((zone) => ({
-    ...zone,
-    rowOffset: 0,
-    nodes: nodes.filter((_, i) => nodeZones[i] === zone.name),
-  }));
-  const nodeDomains = nodes.map((node, i): Domain => {
-    const box = areas[i] ?? bounds;
-    return { name: node.name, nodes: [node], box, rowOffset: rowCount > 1 ? box.y - bounds.y : 0 };
-  });
-  const columns = nodes.map((node, i) => buildColumn(ctx, node, areas[i] ?? bounds));
+export function readColumns(ctx: PlacementContext, bounds: Area): NodeColumn[] {
+  const columns = ctx.nodes.map((node) => buildColumn(ctx, node, bounds));
+  if (!ctx.spread) return columns;
   const slotCount = Math.max(countCeilingSlots(ctx), ...columns.map(({ pods }) => pods.length));
-  const { marks, cpuHeight } = fillColumns(
-    ctx.spread ? columns.map((column) => ({ ...column, slotCount })) : columns,
-    areas,
-    schedulerLevelTexts[ctx.lang],
-  );
-  const frames = hasFrames ? zones.map((zone) => createZoneMark(ctx, zone)) : [];
+  return columns.map((column) => ({ ...column, slotCount }));
+}
+
+export function readGrid(ctx: PlacementContext, bounds: Area): NodeGrid {
   return {
-    marks: [...frames, ...assignLayers(ctx, marks)],
-    domains: hasFrames && ctx.spread ? zones : nodeDomains,
-    cpuHeight,
+    hasFrames: ctx.allLayers.has('zones'),
+    isZoneDomain: countsByZone(ctx),
+    widths: listRelativeWidths(ctx, bounds),
   };
+}
+
+function countsByZone({ allLayers, spread }: PlacementContext): boolean {
+  return allLayers.has('zones') && spread !== undefined;
+}
+
+function getZone({ allLayers }: PlacementContext, { node }: PlacementNode): string {
+  return (allLayers.has('zones') && node.metadata.labels?.[ZONE_LABEL]) || '';
+}
+
+/** The node or zone whose verdict speaks for this node. */
+export function getDomainName(ctx: PlacementContext, node: PlacementNode): string {
+  return countsByZone(ctx) ? getZone(ctx, node) : node.name;
 }
 
 /**
@@ -132,10 +89,10 @@ export function toPictureNode(ctx: PlacementContext, node: PlacementNode): Pictu
   const { isClosed, isNotReady: isOff = false } = buildNodeItem(ctx, node);
   const taints = isClosed ? (node.node.spec.taints ?? []).map(({ key }) => key) : [];
   const milliCpu = node.allocatable.cpu ?? 0;
-  return { name: node.name, zone: '', milliCpu, taints, isReady: true, isOff };
+  return { name: node.name, zone: getZone(ctx, node), milliCpu, taints, isReady: true, isOff };
 }
 
-function buildColumn(ctx: PlacementContext, node: PlacementNode, box: Area): NodeColumn {
+function buildColumn(ctx: PlacementContext, node: PlacementNode, bounds: Area): NodeColumn {
   const isOff = isHostOff(ctx, node.name);
   const tags =
     isOff && hasDomains(ctx)
@@ -148,9 +105,7 @@ function buildColumn(ctx: PlacementContext, node: PlacementNode, box: Area): Nod
     pods: listNodePods(ctx, node)
       .filter((item) => ctx.spread?.pods.includes(item) ?? true)
       .map((item) => toBlock(ctx, item)),
-    tags: tags
-      .slice(0, countFittingTags(box))
-      .map((tag) => shortenTag(tag, box.width - TAG_MARGINS)),
+    tags,
     isAvoided: tags.some(({ layer }) => layer === 'soft'),
     hasHandles: true,
     ...(ctx.show.has('capacity') && {
@@ -158,17 +113,20 @@ function buildColumn(ctx: PlacementContext, node: PlacementNode, box: Area): Nod
       lacksCpu: isLacking(ctx, node, 'cpu'),
     }),
     reservedHeight: measureTaintMatch(ctx, node),
-    reservedWidth: measureUsageGauge(ctx, box),
-    ...(hasOptionalStatus && { status: describeStatus(ctx, node, box) }),
+    // A figure about usage has one node, which is as wide as the row.
+    reservedWidth: measureUsageGauge(ctx, bounds),
+    ...(hasOptionalStatus && {
+      status: describeStatus(ctx, node),
+      isStatusOptional: !isOff && !ctx.show.has('free'),
+    }),
   };
 }
 
 /** Skew, and usage without pods, show the free CPU only with `free`, and scores also where it takes no line. */
-function describeStatus(ctx: PlacementContext, node: PlacementNode, box: Area): string {
+function describeStatus(ctx: PlacementContext, node: PlacementNode): string {
   const { off, freeCpu } = schedulerLevelTexts[ctx.lang];
   if (isHostOff(ctx, node.name)) return off;
-  const showsFree =
-    ctx.show.has('free') || (ctx.show.has('terms') && box.width >= MIN_WIDTH_FOR_FREE_CPU);
+  const showsFree = ctx.show.has('free') || ctx.show.has('terms');
   const freeMilliCpu = (node.allocatable.cpu ?? 0) - (node.requested.cpu ?? 0);
   return showsFree ? freeCpu(freeMilliCpu / MILLI_CPU_PER_CPU) : '';
 }
@@ -199,12 +157,13 @@ export function getNodeLayer({ allLayers }: PlacementContext): string {
   return allLayers.has('nodes') ? 'nodes' : 'zones';
 }
 
-function assignLayers(ctx: PlacementContext, marks: readonly Mark[]): Mark[] {
+export function assignNodeLayers(ctx: PlacementContext, marks: readonly Mark[]): Mark[] {
   const newKeys = ctx.show.has('pods')
     ? []
     : ctx.podGroups.flat().map((item) => getPodMarkKey(ctx, item));
   const layer = getNodeLayer(ctx);
   return marks.map((mark) => {
+    if (mark.key.startsWith('zone/')) return { ...mark, layer: 'zones' };
     const node = ctx.nodes.find(({ id }) => id === mark.key);
     if (node === undefined)
       return { ...mark, layer: mark.layer || (newKeys.includes(mark.key) ? 'waiting' : 'pods') };
@@ -212,17 +171,6 @@ function assignLayers(ctx: PlacementContext, marks: readonly Mark[]): Mark[] {
     const { label = '' } = buildNodeItem(ctx, node);
     return { ...plain, layer, ...(layer === 'nodes' && { target: { entity: node.id, label } }) };
   });
-}
-
-function createZoneMark(ctx: PlacementContext, { name, nodes, box }: Domain): Mark {
-  const { labels } = ctx;
-  const names = nodes.map((node) => node.name);
-  const outage = names.every((node) => isHostOff(ctx, node)) ? ` ${labels.outage}` : '';
-  const label = labels.zoneNodes(name, names.join(', ')) + outage;
-  return createFrameMark(
-    { id: `zone/${name}`, kind: 'zone', layer: 'zones', title: labels.zone(name), label },
-    box,
-  );
 }
 
 export function toBlock(ctx: PlacementContext, item: PlacementPod): PodBlock {
@@ -269,14 +217,4 @@ function describeTimer({ show, labels, instant }: PlacementContext, { countdown 
     label: labels[countdown.kind](countdown.seconds),
     text: labels.left(Math.ceil(seconds), countdown.seconds),
   };
-}
-
-/** Shortens a tag to fit, by dropping first its icon and then its key. */
-function shortenTag(tag: TagItem, width: number): TagItem {
-  const { icon, isCode, ...plain } = tag;
-  const withoutKey = {
-    ...plain,
-    text: truncateEnd(tag.text.replace(/.*: ?/, ''), BASE_FONT_SIZE, width + 4),
-  };
-  return [tag, plain].find((variant) => measureTag(variant).width <= width) ?? withoutKey;
 }

@@ -38,9 +38,11 @@ export function findOmissions(ctx: PlacementContext, marks: readonly Mark[]): Om
   );
   const reviewed = review?.nodes ?? [];
   // In a lesson on skew, `terms` is only about a pod that is already placed.
-  const wantsVerdicts = ctx.spread ? show.has('verdicts') : getVerdictLayer(show) !== undefined;
+  const wantsVerdicts = ctx.spread
+    ? show.has('verdicts')
+    : (getVerdictLayer(show) ?? 'asked') !== 'asked';
   const hasReasons = marks.some(
-    ({ target, texts }) => target?.entity.startsWith('verdict-') && texts?.[0]?.text !== '',
+    ({ target, texts }) => target?.entity.startsWith('verdict/') && texts?.[0]?.text !== '',
   );
   const lacksVerdicts = subject && isUnscheduled(subject) && wantsVerdicts && !hasReasons;
   const wantsScores = show.has('rope') ? show.has('room') : findScoredPod(ctx) !== undefined;

@@ -6,10 +6,10 @@ import { getColumn } from '../../../viz/arrange';
 import type { Area, Point } from '../../../viz/geometry';
 import type { Paragraph } from '../../../viz/kit/note';
 import type { Mark } from '../../../viz/marks';
+import { formatCpu } from '../node-columns/podBlock';
 import type { PlacementContext } from './placementContext';
 import { isUnscheduled } from './placementContext';
 import { buildPodItem, layoutNote } from './placementItems';
-import { formatCpu } from './placementTexts';
 import { listRules, type Rule } from './podRules';
 
 /**

@@ -9,16 +9,10 @@ import {
   getSchedulerName,
 } from '../../../sim/control-plane/scheduler/schedulerConfig';
 import type { NodeScore } from '../../../sim/control-plane/scheduler/types';
-import { type Area, clamp } from '../../../viz/geometry';
+import type { Area } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';
-import { assignLayer, type Mark } from '../../../viz/marks';
-import {
-  layoutScoreLines,
-  listScoreLines,
-  MAX_NODE_SCORE,
-  SCORE_LINE_HEIGHT,
-  sumPoints,
-} from '../node-columns/scoreLines';
+import type { Mark } from '../../../viz/marks';
+import { listScoreLines, SCORE_LINE_HEIGHT, type ScoreLines } from '../node-columns/scoreLines';
 import { isDecided, type PlacementContext } from './placementContext';
 
 /** The plugins that a layer reveals. They keep their line when all nodes get the same points. */
@@ -47,11 +41,10 @@ export function measureScores(ctx: PlacementContext): number {
 }
 
 /** Until the node is chosen, `terms` hides the points for resources, so that they can be predicted. */
-export function layoutScores(ctx: PlacementContext, drawn: readonly Mark[], row: Area): Mark[] {
+export function readScores(ctx: PlacementContext): ScoreLines {
   const { show, review, lang } = ctx;
-  if (row.height === 0) return [];
   const hasResult = isDecided(ctx);
-  const table = {
+  return {
     scores: listScores(ctx),
     lines: listLines(ctx),
     chosenNode: hasResult ? (review?.node ?? '') : '',
@@ -60,11 +53,6 @@ export function layoutScores(ctx: PlacementContext, drawn: readonly Mark[], row:
     hiddenPlugin: hasResult || show.has('rope') ? undefined : REVEALED_PLUGINS.room,
     lang,
   };
-  const marks = ctx.nodes.flatMap(({ id, name }) => {
-    const bin = drawn.find(({ key }) => key === id);
-    return bin ? layoutScoreLines(table, name, { ...row, x: bin.x, width: bin.width }) : [];
-  });
-  return assignLayer(show.has('rope') ? 'rope' : 'terms', marks);
 }
 
 /** With `weights`, names the strategy and weight of NodeResourcesFit, unless both are the defaults. */
@@ -88,18 +76,4 @@ export function layoutSurplusTitle({ subject, labels }: PlacementContext, row: A
   const text = labels.surplus(subject?.pod.spec.nodeName ?? '');
   const at = { x: row.x, y: row.y + SCORE_LINE_HEIGHT / 2 };
   return [createLabelMark({ id: 'surplus', layer: 'terms', text, style: 'quiet' }, at)];
-}
-
-/**
- * The waiting pod's position, from 0 (left) to 1 (right). With the layer `pull`, it moves toward
- * the one of two nodes that has more points.
- */
-export function getPull(ctx: PlacementContext): number {
-  if (!ctx.allLayers.has('pull')) return 0;
-  const [first = 0, second = 0] = ctx.nodes.map(({ name }) => {
-    const score = listScores(ctx).find(({ node }) => node === name);
-    return score ? sumPoints(score, listLines(ctx).flat()) : 0;
-  });
-  const lead = ctx.show.has('pull') ? clamp((second - first) / MAX_NODE_SCORE, -1, 1) : 0;
-  return 0.5 + 0.5 * lead;
 }

@@ -9,9 +9,9 @@ import { createLabelMark } from '../../../viz/kit/label';
 import type { Paragraph } from '../../../viz/kit/note';
 import type { Mark } from '../../../viz/marks';
 import { measureText } from '../../../viz/text';
+import type { Domain } from '../node-columns/layoutNodeColumns';
 import { isHostOff, type PlacementContext, type Spread } from './placementContext';
 import { layoutNote } from './placementItems';
-import type { Domain } from './placementNodes';
 import { isBeforeRun } from './placementTopology';
 import { countSpreadPods, isExcludedByTaint } from './spreadCounts';
 import { topologyTexts } from './topologyTexts';
@@ -37,11 +37,12 @@ export function layoutConstraint(
 /** Draws a domain's pod count in `row`, below its nodes. */
 export function layoutCount(
   ctx: PlacementContext,
-  { name, nodes, box }: Domain,
+  { name, nodes: members, box }: Domain,
   row: Area,
 ): Mark[] {
   const { labels, spread } = ctx;
   if (spread?.rule === undefined) return [];
+  const nodes = ctx.nodes.filter((node) => members.includes(node.name));
   const count = countSpreadPods(ctx, nodes);
   const isExcluded = nodes.every((node) => isExcludedByTaint(ctx, node));
   const isOff =
@@ -73,9 +74,7 @@ export function layoutFirstRejection(
 ): Mark[] {
   return (ctx.firstRefusal?.messageParts ?? []).flatMap((part, i): Mark[] => {
     if (typeof part === 'string' || part.of !== 'filter') return [];
-    const counted = domains.filter(({ nodes }) =>
-      nodes.some((node) => part.nodes.includes(node.name)),
-    );
+    const counted = domains.filter(({ nodes }) => nodes.some((node) => part.nodes.includes(node)));
     const [first, last] = [counted[0]?.box, counted.at(-1)?.box];
     if (first === undefined || last === undefined) return [];
     const width = last.x + last.width - first.x;

@@ -2,10 +2,6 @@
 
 import { formatCount } from '../../../sim/base/text/plural';
 
-export function formatCpu(milli = 0): string {
-  return `${milli / 1_000} CPU`;
-}
-
 const en = {
   caption: 'New pods and the nodes that they can run on',
   pod: (name: string, cpu: string, node: string) =>
@@ -13,7 +9,6 @@ const en = {
   requested: (used: string, total: string) => `its pods request ${used} of ${total}.`,
   disrupted: (name: string, message: string) => `${name} is being removed: “${message}”`,
   passes: 'it passes every filter;',
-  asking: (node: string) => `The scheduler checks ${node}.`,
   needs: 'Needs',
   memory: (amount: string) => `${amount} memory`,
   memoryAndDisk: (memory: string, disk: string) => `${memory} memory, ${disk} disk`,
@@ -22,12 +17,6 @@ const en = {
     score: 'A node that matches gets a higher score.',
   },
   fits: 'Fits',
-  /** By plugin, for a reader who does not know its term yet. */
-  plainRefusals: {
-    NodeUnschedulable: 'closed',
-    TaintToleration: 'reserved',
-    NodeResourcesFit: 'no room',
-  } as Readonly<Record<string, string>>,
   label: 'a label. Pods can select nodes that have it.',
   effects: {
     NoSchedule: 'no new pod is scheduled here unless it tolerates this taint.',
@@ -60,9 +49,6 @@ const en = {
   node: 'Node',
   verdicts: 'Filter results',
 
-  zone: (name: string) => (name === '' ? 'No zone' : `Zone ${name}`),
-  zoneNodes: (name: string, nodes: string) => `Zone ${name} has ${nodes}.`,
-  outage: 'The power is off. The control plane takes almost a minute to notice.',
   desiredPod: 'The Deployment is about to create this pod.',
   spreadRule: 'Spread constraint',
   spreadHint: (key: string, skew: number) =>
@@ -132,7 +118,6 @@ const ko: PlacementTexts = {
   requested: (used, total) => `파드가 ${total} 중 ${used}만큼 요청했어요.`,
   disrupted: (name, message) => `${name} 파드를 내보내는 중이에요: “${message}”`,
   passes: '모든 필터를 통과해요.',
-  asking: (node) => `스케줄러가 ${node} 노드를 확인해요.`,
   needs: '필요 조건',
   memory: (amount) => `메모리 ${amount}`,
   memoryAndDisk: (memory, disk) => `메모리 ${memory}, 디스크 ${disk}`,
@@ -141,11 +126,6 @@ const ko: PlacementTexts = {
     score: '조건에 맞는 노드는 점수를 더 받아요.',
   },
   fits: '배치 가능',
-  plainRefusals: {
-    NodeUnschedulable: '새 파드 금지',
-    TaintToleration: '전용 노드',
-    NodeResourcesFit: '자리 부족',
-  },
   label: '레이블이에요. 파드는 이 레이블이 있는 노드를 선택할 수 있어요.',
   effects: {
     NoSchedule: '톨러레이션이 없는 새 파드는 여기에 배치되지 않아요.',
@@ -176,9 +156,6 @@ const ko: PlacementTexts = {
   node: '노드',
   verdicts: '필터 결과',
 
-  zone: (name) => (name === '' ? '영역 없음' : `영역 ${name}`),
-  zoneNodes: (name, nodes) => `가용성 영역 ${name}의 노드: ${nodes}.`,
-  outage: '전원이 나갔어요. 컨트롤 플레인이 알아채는 데는 1분 가까이 걸려요.',
   desiredPod: '디플로이먼트가 곧 만들 파드예요.',
   spreadRule: '분배 제약 조건',
   spreadHint: (key, skew) =>

@@ -14,10 +14,10 @@ import { createKitMark } from '../../../viz/kit/kitMark';
 import type { TagItem } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
 import { COLUMN_INSET, MIN_BLOCK_HEIGHT } from '../node-columns/layoutNodeColumns';
+import { formatCpu } from '../node-columns/podBlock';
 import { schedulerLevelTexts } from '../node-columns/schedulerTexts';
 import { hasUsage, listNodePods, type PlacementContext } from './placementContext';
 import { buildPodItem } from './placementItems';
-import { formatCpu } from './placementTexts';
 import { formatAmount, resourceTexts } from './resourceTexts';
 import { sumResource } from './submittedPod';
 

@@ -8,9 +8,9 @@ import { toMilliValue, toWholeUnits } from '../../../sim/kube/api/quantity';
 import type { Container } from '../../../sim/kube/api/types';
 import { getWorkloadTone } from '../../../viz/kit/describePods';
 import type { PodItem } from '../../../viz/kit/pod';
+import { formatCpu } from '../node-columns/podBlock';
 import type { PlacementContext } from './placementContext';
 import { buildPodItem } from './placementItems';
-import { formatCpu } from './placementTexts';
 
 export interface SubmittedPod {
   readonly name: string;

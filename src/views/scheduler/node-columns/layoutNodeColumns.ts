@@ -13,8 +13,8 @@ import { createNodeMark } from '../../../viz/kit/node';
 import { buildRect, buildStripes, pathData } from '../../../viz/kit/paths';
 import { createTagMark, measureTag, type TagItem } from '../../../viz/kit/tag';
 import { fitMarkText, type Mark, type MarkPart } from '../../../viz/marks';
-import { measureText, truncateText } from '../../../viz/text';
-import { placeColumns } from './placeColumns';
+import { measureText, truncateEnd, truncateText } from '../../../viz/text';
+import { type NodeGrid, placeColumns } from './placeColumns';
 import { createPodBlockMark, type PodBlock } from './podBlock';
 import { createResourceGauge, GAUGE_HEIGHT, type ResourceGauge } from './resourceGauge';
 import type { SchedulerLevelTexts } from './schedulerTexts';
@@ -50,6 +50,8 @@ export const MIN_BLOCK_HEIGHT = 15;
 const MIN_BLOCK_WIDTH = 44;
 const MIN_WIDTH_FOR_REQUESTS = 156;
 const MAX_SLOT_HEIGHT = 28;
+/** The part of a column's width that a tag cannot use. */
+const TAG_MARGINS = 19;
 
 export interface NodeColumn {
   readonly node: PictureNode;
@@ -70,6 +72,8 @@ export interface NodeColumn {
   readonly tags?: readonly TagItem[];
   /** A text to show instead of the free CPU. It gets a line of its own if it needs one. */
   readonly status?: string;
+  /** A narrow column leaves the status out. */
+  readonly isStatusOptional?: boolean;
   /** The height to keep free above the node's CPUs, for the caller's own marks. */
   readonly reservedHeight?: number;
   /** The width to keep free at the right of the pods, for the caller's own marks. */
@@ -81,9 +85,21 @@ export interface NodeColumn {
   readonly slotCount?: number;
 }
 
-/** The size of a pod that requests one CPU. */
-export interface ColumnScale {
-  readonly podWidth: number;
+/** What gets one verdict and one count: a node, or a zone whose pods a spread constraint counts. */
+export interface Domain {
+  readonly name: string;
+  readonly nodes: readonly string[];
+  readonly box: Area;
+  /** How far its row of nodes is below the first. */
+  readonly rowOffset: number;
+}
+
+export interface NodeLayout {
+  readonly marks: readonly Mark[];
+  /** In the order of the columns. */
+  readonly areas: readonly Area[];
+  readonly domains: readonly Domain[];
+  /** The height of a pod that requests one CPU. */
   readonly cpuHeight: number;
 }
 
@@ -91,24 +107,57 @@ export function layoutNodeColumns(
   columns: readonly NodeColumn[],
   bounds: Area,
   texts: SchedulerLevelTexts,
-): ColumnScale & { readonly marks: Mark[] } {
-  const nodeZones = columns.map(({ node }) => node.zone);
-  const hasFrames = new Set(nodeZones).size > 1;
-  const { zones, areas } = placeColumns(nodeZones, bounds, { hasFrames });
-  const frames = (hasFrames ? zones : []).map(({ name, box }) => {
-    const frame = { id: `zone/${name}`, title: texts.zone(name), label: texts.zoneLabel(name) };
+  grid: NodeGrid = {},
+): NodeLayout {
+  const nodes = columns.map(({ node }) => node);
+  const nodeZones = nodes.map(({ zone }) => zone);
+  const { hasFrames = new Set(nodeZones).size > 1, isZoneDomain, rowCount = 1 } = grid;
+  const { areas, zones } = placeColumns(nodeZones, bounds, { ...grid, hasFrames });
+  const zoneDomains = (hasFrames ? zones : []).map((zone): Domain => {
+    const members = nodes.filter((node) => node.zone === zone.name);
+    return { ...zone, nodes: members.map(({ name }) => name), rowOffset: 0 };
+  });
+  const nodeDomains = nodes.map(({ name }, i): Domain => {
+    const box = areas[i] ?? bounds;
+    return { name, nodes: [name], box, rowOffset: rowCount > 1 ? box.y - bounds.y : 0 };
+  });
+  const frames = zoneDomains.map(({ name, nodes: members, box }) => {
+    const isOff = nodes.every((node) => node.zone !== name || node.isOff);
+    const label = texts.zoneLabel(name, members.join(', ')) + (isOff ? ` ${texts.outage}` : '');
+    const frame = { id: `zone/${name}`, title: texts.zone(name), label };
     return createFrameMark({ ...frame, kind: 'zone' }, box);
   });
-  const filled = fillColumns(columns, areas, texts);
-  return { ...filled, marks: [...frames, ...filled.marks] };
+  const fitted = columns.map((column, i) => fitColumn(column, areas[i] ?? bounds));
+  const { marks, cpuHeight } = fillColumns(fitted, areas, texts);
+  const domains = isZoneDomain ? zoneDomains : nodeDomains;
+  return { marks: [...frames, ...marks], areas, domains, cpuHeight };
+}
+
+/** Leaves out the caller's tags and status where the column has no room for them. */
+function fitColumn(column: NodeColumn, box: Area): NodeColumn {
+  const tags = column.tags
+    ?.slice(0, countFittingTags(box))
+    .map((tag) => shortenTag(tag, box.width - TAG_MARGINS));
+  const dropsStatus = column.isStatusOptional && box.width < MIN_WIDTH_FOR_STATUS_AND_POWER;
+  return { ...column, ...(tags && { tags }), ...(dropsStatus && { status: '' }) };
+}
+
+/** Shortens a tag to fit, by dropping first its icon and then its key. */
+function shortenTag(tag: TagItem, width: number): TagItem {
+  const { icon, isCode, ...plain } = tag;
+  const withoutKey = {
+    ...plain,
+    text: truncateEnd(tag.text.replace(/.*: ?/, ''), TAG_FONT_SIZE, width + 4),
+  };
+  return [tag, plain].find((variant) => measureTag(variant).width <= width) ?? withoutKey;
 }
 
 /** Draws the nodes and their pods in `areas`, which are of one height. */
-export function fillColumns(
+function fillColumns(
   columns: readonly NodeColumn[],
   areas: readonly Area[],
   texts: SchedulerLevelTexts,
-): ColumnScale & { readonly marks: Mark[] } {
+): Pick<NodeLayout, 'marks' | 'cpuHeight'> {
   const { width = 0, height = 0 } = least(areas, (box) => box.width) ?? {};
   const measureHeader = (column: NodeColumn) =>
     NAME_HEIGHT +
@@ -147,11 +196,11 @@ export function fillColumns(
   });
   // Pods are drawn last, so that a pod that moves in an animation stays on top of the nodes.
   const marks = [...drawn.flatMap(({ node }) => node), ...drawn.flatMap(({ pods }) => pods)];
-  return { marks, podWidth: width - 2 * COLUMN_INSET, cpuHeight };
+  return { marks, cpuHeight };
 }
 
 /** The number of tags that fit below a node's name and status. */
-export function countFittingTags({ width, height }: Area): number {
+function countFittingTags({ width, height }: Area): number {
   const availableHeight = height - NAME_HEIGHT - STATUS_LINE.height;
   return width < MIN_BLOCK_WIDTH ? 0 : Math.max(0, Math.floor(availableHeight / TAG_HEIGHT));
 }

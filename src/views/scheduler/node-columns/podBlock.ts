@@ -4,7 +4,9 @@
  */
 
 import { splitPodName } from '../../../explain/podNames';
+import type { Lang } from '../../../i18n/text';
 import type { PicturePod } from '../../../scenario/levels/roles/scheduler';
+import { MILLI_CPU_PER_CPU } from '../../../sim/kube/api/quantity';
 import type { Area, Point } from '../../../viz/geometry';
 import { getPodState, getWorkloadTone } from '../../../viz/kit/describePods';
 import { DELETE_RADIUS } from '../../../viz/kit/handle';
@@ -14,8 +16,8 @@ import { buildHatch } from '../../../viz/kit/paths';
 import { createPodShape, POD_STATE_ICONS, type PodState } from '../../../viz/kit/pod';
 import { fitMarkText, type Mark, type MarkText, markText, type Tone } from '../../../viz/marks';
 import { measureText, truncateEnd } from '../../../viz/text';
-import { formatCpu } from '../lesson-placement/placementTexts';
 import type { SchedulerLevelTexts } from './schedulerTexts';
+import { verdictTexts } from './verdictTexts';
 
 const GENERATED_SUFFIX_CHARS = 5;
 const MAX_RADIUS = 12;
@@ -33,6 +35,16 @@ const MIN_WIDTH_FOR_HANDLE = 74;
 const ICON = { x: 12, radius: 5 };
 /** The distance between the diagonal lines on a terminating pod. */
 const HATCH_SPACING = 7;
+/** Parts of a `FailedScheduling` message. */
+const CAUSE_PATTERNS = [
+  ['cpu', /Insufficient cpu/],
+  ['memory', /Insufficient memory/],
+  ['taint', /taint/],
+  ['label', /node affinity/],
+  ['antiAffinity', /anti-affinity/],
+] as const;
+/** What a slot of the queue has room for. */
+const MAX_WAIT_NOTE_WIDTH = 138;
 
 export interface PodBlock {
   readonly name: string;
@@ -62,6 +74,25 @@ export interface PodBlock {
   readonly isNameAlone?: boolean;
   /** The request gets no line of its own. */
   readonly hasOnlyNotes?: boolean;
+}
+
+export function formatCpu(milliCpu = 0): string {
+  return `${milliCpu / MILLI_CPU_PER_CPU} CPU`;
+}
+
+/** `message` is the pod's `FailedScheduling` message, if it has one. */
+export function toWaitingBlock(block: PodBlock, message: string, lang: Lang): PodBlock {
+  const notes = [describeWait(message, lang)];
+  return { ...block, state: 'pending', notes, isUnschedulable: message !== '' };
+}
+
+function describeWait(message: string, lang: Lang): string {
+  const reasons = /available: (.*?)\.(?: |$)/.exec(message)?.[1]?.split(', ');
+  if (reasons === undefined) return 'Pending';
+  const cause = CAUSE_PATTERNS.find(([, pattern]) => reasons.every((text) => pattern.test(text)));
+  const reason = cause ? verdictTexts[lang].causes[cause[0]] : verdictTexts[lang].fitsNowhere;
+  const text = `Pending: ${reason}`;
+  return measureText(text, FONT_SIZE) <= MAX_WAIT_NOTE_WIDTH ? text : reason;
 }
 
 export function toPodBlock(pod: PicturePod, texts: SchedulerLevelTexts): PodBlock {
@@ -105,7 +136,7 @@ export function createPodBlockMark(pod: PodBlock, bounds: Area): Mark {
   // The icon also gives way if that is enough to keep the name whole.
   const spare = width - measureText(title, FONT_SIZE, 'strong') - (pod.handleSpace ?? 0);
   const isIconInTheWay = spare >= PADDING && spare < TEXT_X + PADDING / 2;
-  const hasIcon = !pod.handleSpace || (width >= MIN_WIDTH_FOR_ICON && !isIconInTheWay);
+  const hasIcon = !isIconInTheWay && (!pod.handleSpace || width >= MIN_WIDTH_FOR_ICON);
   const handleSpace = width >= MIN_WIDTH_FOR_HANDLE ? (pod.handleSpace ?? 0) : 0;
   const textX = hasIcon ? TEXT_X : handleSpace > 0 ? PADDING - 2 : PADDING / 2;
   const radius = Math.min(MAX_RADIUS, height / 2);
@@ -123,13 +154,14 @@ export function createPodBlockMark(pod: PodBlock, bounds: Area): Mark {
     !pod.isNameAlone &&
     handleSpace === (pod.handleSpace ?? 0) &&
     measureText(`${title}  ${cpu}`, FONT_SIZE, 'strong') <= textWidth - PADDING / 2;
-  const textHeight = pod.needsNotes ? height + NOTE.overhang : height - NOTE.verticalMargins;
   const noteWidth = pod.needsNotes ? textWidth : textWidth + handleSpace;
-  const maxNotes = Math.max(0, Math.floor(textHeight / LINE_HEIGHT) - 1);
-  // The CPU request is the first line to be dropped, because the block's height already shows it.
+  const countNotes = (room: number) => Math.max(0, Math.floor(room / LINE_HEIGHT) - 1);
+  const roomyCount = countNotes(height - NOTE.verticalMargins);
+  const neededCount = pod.needsNotes ? countNotes(height + NOTE.overhang) : 0;
+  // The CPU request never takes the margins, because the block's height already shows it.
   const notes = [...pod.notes, ...(isCpuBesideName || pod.hasOnlyNotes ? [] : [cpu])].slice(
     0,
-    maxNotes,
+    Math.max(roomyCount, Math.min(neededCount, pod.notes.length)),
   );
   const firstLineY = (height - notes.length * LINE_HEIGHT) / 2;
   const getColor = (note: string) =>

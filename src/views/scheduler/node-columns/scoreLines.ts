@@ -17,7 +17,7 @@ import { verdictTexts } from './verdictTexts';
 
 export const SCORE_LINE_HEIGHT = 16;
 /** framework.MaxNodeScore. */
-export const MAX_NODE_SCORE = 100;
+const MAX_NODE_SCORE = 100;
 const PADDING = 3;
 const WIDEST_SUM = '000 + 000';
 /** These plugins have a line even if they rate all nodes equally, unless they skipped the pod. */
@@ -68,7 +68,7 @@ export function listScoreLines(
 }
 
 /** Returns the weighted points that these plugins gave a node. */
-export function sumPoints({ plugins }: NodeScore, names: readonly string[]): number {
+function sumPoints({ plugins }: NodeScore, names: readonly string[]): number {
   return sumBy(plugins, ({ plugin, score, weight }) =>
     names.includes(plugin) ? score * weight : 0,
   );

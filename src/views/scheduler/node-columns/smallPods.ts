@@ -17,6 +17,7 @@ export const SMALL_POD_ROW_HEIGHT = 22;
 const GAP = 3;
 const MIN_WIDTH_FOR_SHORT_NAMES = 88;
 const CELL_SIZES = [18, 14, 10, 7, 5];
+const QUEUE_CELL_PITCH = 15;
 
 /**
  * Puts the pods at the bottom of `space`, as named pills (capsules) or, if those do not fit, as
@@ -86,7 +87,21 @@ function shortenToFit(items: readonly PodItem[], width: number): readonly PodIte
   });
 }
 
-export function toPodItems(pods: readonly PodBlock[]): PodItem[] {
+/** The width of so many icons in a row of the queue. */
+export function measureCells(count: number, height: number): number {
+  return Math.ceil(count / Math.max(1, Math.floor(height / QUEUE_CELL_PITCH))) * QUEUE_CELL_PITCH;
+}
+
+export function layoutCells(pods: readonly PodBlock[], { x, y, width }: Area): Mark[] {
+  const pitch = QUEUE_CELL_PITCH;
+  const columns = Math.floor(width / pitch);
+  return toPodItems(pods).map((pod, i) => {
+    const at = { x: x + (i % columns) * pitch, y: y + Math.floor(i / columns) * pitch };
+    return createPodMark(pod, at, { size: 'cell', width: pitch - 1 });
+  });
+}
+
+function toPodItems(pods: readonly PodBlock[]): PodItem[] {
   const shortNames = shortenPodNames(pods.map(({ name }) => name));
   return pods.map(({ name, id = getPodKey(name), entity = id, label, state, tone }) => {
     const { workload, suffix } = shortNames.get(name) ?? splitPodName(name);

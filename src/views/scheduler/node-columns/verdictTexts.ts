@@ -15,6 +15,7 @@ const en = {
   tooLittle: (resources: string) => [`too little ${resources}`, resources],
   resources: { cpu: 'CPU', memory: 'memory', 'ephemeral-storage': 'disk' } as TextsByName,
   lacks: (label: string) => `lacks ${label}`,
+  fitsNowhere: 'no node fits',
   causes: {
     cpu: 'no room',
     memory: 'no memory',
@@ -76,6 +77,7 @@ const ko: VerdictTexts = {
   tooLittle: (resources) => [`${resources} 부족`, resources],
   resources: { cpu: 'CPU', memory: '메모리', 'ephemeral-storage': '디스크' },
   lacks: (label) => `${label} 없음`,
+  fitsNowhere: '맞는 노드 없음',
   causes: {
     cpu: '자리 없음',
     memory: '메모리 부족',

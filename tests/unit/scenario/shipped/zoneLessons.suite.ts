@@ -138,7 +138,7 @@ test('the correct zone to guess is the one that the filter rejects', () => {
     ({ layer, className }) => layer === 'verdicts' && className.includes('tone-fail'),
   );
   expect(
-    refused.map(({ target }) => ({ entity: target.entity.replace('verdict-', 'zone/') })),
+    refused.map(({ target }) => ({ entity: target.entity.replace('verdict/', 'zone/') })),
   ).toEqual([
     { entity: getByPath(resolveAnswer(history, branchOf, scenario.lesson, 1), 'entity') },
   ]);
@@ -150,7 +150,7 @@ test('the filter result of a node that is off is above its zone', () => {
   const marks = getPlacementMarks(
     runs.getComplete(button?.actions.map((action) => ({ at: button.at ?? 0, action })) ?? []),
   );
-  const [verdict, zone] = ['verdict-a', 'zone/a'].map((id) =>
+  const [verdict, zone] = ['verdict/a', 'zone/a'].map((id) =>
     marks.find(({ target }) => target?.entity === id),
   );
   expect(marks.find(({ key }) => key === 'node/node-a').texts[1].text).toBe('power off');

@@ -35,20 +35,21 @@ async function show(
     play,
     shots,
     board: board?.marks ?? [],
+    draggedHeight: board?.draggedHeight,
     last: shots.at(-1) ?? [],
     sentences: toStills(film).map(({ sentence }) => sentence),
   };
 }
 
-test('the pod to place is as tall as it will be on a node, and the nodes keep their size', async () => {
-  const { board } = await show('requests', []);
+test('a dragged pod is as tall as it will be on a node, and the nodes keep their size', async () => {
+  const { board, draggedHeight } = await show('requests', []);
   const { shots, last, sentences } = await show('requests', ['node-c']);
   const { x, y, width, height } = find(board, 'node/node-c');
   for (const marks of shots) {
     expect(find(marks, 'node/node-c')).toMatchObject({ x, y, width, height });
     expect(containsArea({ x, y, width, height }, find(marks, 'pod/shop'))).toBe(true);
   }
-  expect(find(board, 'pod/shop').height).toBeCloseTo(find(last, 'pod/shop').height + 3);
+  expect(draggedHeight).toBeCloseTo(find(last, 'pod/shop').height + 3);
   expect(sentences).toEqual(['`shop` runs on `node-c`.']);
   expect(board.map(read)).toContain('Users: none served');
   expect(last.map(read)).toContain('Users: all served');
@@ -69,7 +70,11 @@ test('a pod that does not fit sticks out of its node, and is never said to run',
 
 test('a pod that is left Pending stays in the queue, with the reason', async () => {
   const { last, sentences } = await show('requests', ['node-c', 'node-b', 'leave-pending']);
-  expect(read(find(last, 'pending'))).toBe('Pending 3 Insufficient cpu');
+  const pod = last.find(
+    (mark) => mark.key.startsWith('pod/') && containsArea(find(last, 'you'), mark),
+  );
+  expect(read(pod)).toBe('shop 2 CPU Pending: no room');
+  expect(pod.target.label).toContain('3 Insufficient cpu');
   expect(sentences).toEqual(['`shop` waits: it is Pending.']);
 });
 

@@ -56,7 +56,7 @@ const CHECKS: Record<string, (picture: Picture, isPhone: boolean) => void> = {
     expect(count(picture, 'Insufficient cpu')).toBe(1);
     expect(
       picture.things.filter(
-        ({ entity, label }) => entity.startsWith('verdict-') && label.includes('cpu: needs'),
+        ({ entity, label }) => entity.startsWith('verdict/') && label.includes('cpu: needs'),
       ),
     ).toHaveLength(7);
   },

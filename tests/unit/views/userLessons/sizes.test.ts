@@ -85,7 +85,10 @@ for (const nodes of [1, 2, 3, 4, 5, 6, 7]) {
         ])) {
           expect(countAll(picture, 'pod') + countOmitted(picture, 'waiting pod'), layer).toBe(pods);
           expect(countAll(picture, 'node'), layer).toBe(nodes);
-          expect(picture.text, layer).toMatch(/only 0\.4|filter result/);
+          // Above a narrow node, the verdict names the resource, and the node has the amount.
+          expect(picture.text, layer).toMatch(
+            new RegExp(`only 0\\.4|filter result|^(CPU ){${nodes}}.*0\\.4 free`),
+          );
         }
     },
   );

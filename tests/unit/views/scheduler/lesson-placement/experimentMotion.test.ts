@@ -2,13 +2,10 @@
 
 import { range } from 'd3-array';
 import { expect, test } from 'vitest';
-import {
-  interpolateInTwoParts,
-  isBindingScoredPod,
-} from '../../../../../src/views/scheduler/lesson-placement/bindingMotion';
+import { isBindingScoredPod } from '../../../../../src/views/scheduler/lesson-placement/placementContext';
 import { layoutPlacement } from '../../../../../src/views/scheduler/lesson-placement/placementLayout';
+import { interpolateStages } from '../../../../../src/views/scheduler/node-columns/pictureMotion';
 import { area, containsArea, getCenter } from '../../../../../src/viz/geometry';
-import { interpolateMarks } from '../../../../../src/viz/interpolateMarks';
 import type { Mark } from '../../../../../src/viz/marks';
 import { ScenePlayback } from '../../../../../src/worker/lessons/sceneTiming';
 import { getMark, hasMark, readText } from '../../../../support/drawnMarks';
@@ -27,9 +24,9 @@ async function drawFrames(id: string, setting: readonly number[]): Promise<Mark[
     const { objects, share = 0 } = frame.transition ?? { objects: frame.objects };
     const from = layoutPlacement(now);
     const to = layoutPlacement({ ...now, instant: { ...frame, objects } });
-    if (!isBindingScoredPod(now, objects)) return interpolateMarks(from, to, share);
+    if (!isBindingScoredPod(now, objects)) return interpolateStages([from, to], share);
     const decided = layoutPlacement({ ...now, show: new Set([...show, 'sums']) });
-    return interpolateInTwoParts(from, decided, to, share);
+    return interpolateStages([from, decided, to], share);
   });
 }
 
@@ -63,7 +60,7 @@ test('a scored pod leaves the queue only once every node shows its total', async
     listPods(marks).find(({ target }) => target?.entity === 'pod/default/model');
   const departure = frames.find((marks) => findPod(marks).y > findPod(frames[0]).y);
   const totals = departure.filter(
-    ({ key, opacity = 1 }) => /score \d+$/.test(key) && opacity === 1,
+    ({ texts, opacity = 1 }) => /score \d+$/.test(texts?.[0]?.text ?? '') && opacity === 1,
   );
   expect(totals).toHaveLength(2);
 });

@@ -36,7 +36,7 @@ async function readNodes(id: string, choices: string): Promise<string[]> {
         .filter(
           (mark) =>
             containsArea(node, mark) ||
-            mark.target?.entity === node.key.replace('node/', 'verdict-'),
+            mark.target?.entity === node.key.replace('node/', 'verdict/'),
         )
         .flatMap(({ texts = [] }) => texts.map(({ text }) => text))
         .join('|'),

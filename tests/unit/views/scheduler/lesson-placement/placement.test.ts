@@ -185,9 +185,9 @@ test('each fragment of the message highlights as many nodes as it counts', () =>
 test('each node has its verdict above it, and only the chosen one is the scheduler’s', () => {
   const getResults = (id: string, step: number) => {
     const marks = getStep(id, step).marks();
-    const verdicts = marks.filter(({ target }) => target?.entity.startsWith('verdict-'));
+    const verdicts = marks.filter(({ target }) => target?.entity.startsWith('verdict/'));
     for (const verdict of verdicts) {
-      const node = findMark(marks, verdict.target.entity.replace('verdict-', 'node/'));
+      const node = findMark(marks, verdict.target.entity.replace('verdict/', 'node/'));
       expect(containsArea({ ...node, y: 0, height: node.y }, verdict)).toBe(true);
     }
     return verdicts.map(
@@ -228,7 +228,7 @@ test('nine nodes take two rows on a phone, each node with its verdict on top', (
   const nodes = marks.filter(({ className }) => className.includes('kit-node'));
   expect([nodes.length, new Set(nodes.map(({ y }) => y)).size]).toEqual([9, 2]);
   for (const node of nodes) {
-    const verdict = findMark(marks, node.key.replace('node/', 'verdict-'));
+    const verdict = findMark(marks, node.key.replace('node/', 'verdict/'));
     expect(containsArea({ ...node, y: node.y - 26, height: 26 }, verdict)).toBe(true);
   }
 });

@@ -125,7 +125,7 @@ describe('limits', () => {
 
 /** `key` is a node's name, followed by a workload's if there are several. */
 function readVerdict(marks: readonly Mark[], key: string): string {
-  const mark = marks.find(({ target }) => target?.entity === `verdict-${key}`);
+  const mark = marks.find(({ target }) => target?.entity === `verdict/${key}`);
   return `${readText(marks, mark.key)} (${readTone(marks, mark.key)})`;
 }
 
@@ -135,9 +135,9 @@ describe('capacity', () => {
 
   test('the first pod takes the higher score, and the second is told what is left', async () => {
     const { marks } = await play('8', '16Gi', '50Gi');
-    const readScore = (node: string) => Number(/\d+/.exec(readVerdict(marks, `${node}-cache`))[0]);
+    const readScore = (node: string) => Number(/\d+/.exec(readVerdict(marks, `${node}/cache`))[0]);
     expect(readScore('new-node')).toBeGreaterThan(readScore('node-c1'));
-    expect(readVerdict(marks, 'new-node-train')).toBe('train: only 4 CPU free (fail)');
+    expect(readVerdict(marks, 'new-node/train')).toBe('train: only 4 CPU free (fail)');
     expect(readTone(marks, 'memory/new-node')).toBe('muted');
   });
 
@@ -146,7 +146,7 @@ describe('capacity', () => {
     const train = setup.find(({ target }) => target?.entity === 'pod/default/train');
     expect(readText(setup, train.key)).toBe('train 5 CPU 5Gi memory, 30Gi disk');
     expect(readText(setup, 'ephemeral-storage/new-node')).toBe('20Gi disk free');
-    expect(readVerdict(marks, 'new-node-train')).toMatch(/^train: .*memory, disk \(fail\)$/);
+    expect(readVerdict(marks, 'new-node/train')).toMatch(/^train: .*memory, disk \(fail\)$/);
     const gauges = ['memory/new-node', 'ephemeral-storage/new-node', 'ephemeral-storage/node-c1'];
     expect(gauges.map((key) => readTone(marks, key))).toEqual(['fail', 'fail', 'muted']);
     const isCpuRed = (node: string) => readStyles(marks, `node/${node}`).includes('no');
@@ -177,14 +177,14 @@ test('selectors tell an erased label, a missing one and a full node apart', asyn
   const replaced = await play('ssd', 'node-1', 'ssd');
   const cache = replaced.marks.find(({ target }) => target?.entity === 'pod/default/cache');
   expect(readText(replaced.marks, cache.key)).toMatch(/Pending disk: nvme/);
-  expect(readVerdict(replaced.marks, 'node-1-cache')).toBe('cache: no label (fail)');
+  expect(readVerdict(replaced.marks, 'node-1/cache')).toBe('cache: no label (fail)');
   expect(readTone(replaced.marks, 'node/node-1 disk: nvme')).toBe('fail');
   expect(getMark(replaced.marks, 'node/node-1 disk: nvme').parts).toHaveLength(1);
   expect(
     [1, 3].map((n) => getMark(replaced.marks, `node/node-${n} disk: ssd`).body.stroke),
   ).toEqual(['ink', undefined]);
   const { marks } = await play('fast', 'both', 'both');
-  expect([1, 2, 3].map((n) => readVerdict(marks, `node-${n}-db`))).toEqual([
+  expect([1, 2, 3].map((n) => readVerdict(marks, `node-${n}/db`))).toEqual([
     'db: no label (fail)',
     'db: no label (fail)',
     expect.stringMatching(/^db: (full|no CPU free)/),

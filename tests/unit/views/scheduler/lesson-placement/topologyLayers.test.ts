@@ -150,7 +150,7 @@ test.each([
     { name: 'n0', labels: {}, refusals: [{ plugin: 'PodTopologySpread', reasons: [], operands }] },
   ];
   const marks = draw('spread counts verdicts', { spec, counts, results });
-  expect(marks.some(({ layer }) => layer === 'verdicts')).toBe(isDrawn);
+  expect(marks.some(({ key }) => key.startsWith('verdict/'))).toBe(isDrawn);
 });
 
 test('pods of one second wait in the order of their creation, not of their names', () => {
