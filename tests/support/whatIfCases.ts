@@ -6,16 +6,15 @@
 import { createElement } from 'react';
 import type { Action } from '../../src/actions/registry';
 import { CORE_CHAPTERS, listCoreLessons } from '../../src/features/session/catalog/lessonPath';
-import { History } from '../../src/player/history';
+import type { History } from '../../src/player/history';
 import { getStartSetting } from '../../src/scenario/experiments/settings';
 import type { ExperimentSetting, Scenario, UserAction } from '../../src/scenario/format/types';
-import { loadComponents } from '../../src/sim/cluster/assembly/registry';
 import { FIGURE_LOADERS } from '../../src/views/figureLoaders';
 import { getInsetBounds } from '../../src/viz/figureStage';
 import { GestureContext } from '../../src/viz/gestureContext';
 import type { Mark } from '../../src/viz/marks';
 import { timeChange } from '../../src/worker/changeTiming';
-import { buildExperimentInput } from '../../src/worker/experiments/experimentInput';
+import { computeExperimentHistory } from '../../src/worker/experiments/experimentHistory';
 import { setUpExperiment } from '../../src/worker/experiments/experimentRun';
 import { type SceneFrame, ScenePlayback } from '../../src/worker/lessons/sceneTiming';
 import { getCachedRun, SHIPPED } from '../unit/scenario/shipped/shipped';
@@ -55,7 +54,8 @@ const SIZE = { width: 1_180, height: 420 };
 
 export async function listWhatIfCases(lesson: Scenario): Promise<WhatIfCase[]> {
   const cases: WhatIfCase[] = [];
-  for (const site of await listSites(lesson)) {
+  for (const step of lesson.lesson.keys()) {
+    const site = await buildSite(lesson, step);
     // A step that asks for a thing in its figure has no handles, but its terminal opens.
     const handles =
       lesson.lesson[site.step]?.ask?.kind === 'entity' ? [] : await listHandleActions(site);
@@ -86,26 +86,20 @@ export async function playCase(whatIf: WhatIfCase, seconds: number): Promise<His
   return run;
 }
 
-async function listSites(lesson: Scenario): Promise<WhatIfSite[]> {
+export async function buildSite(lesson: Scenario, step: number): Promise<WhatIfSite> {
   const { history } = getCachedRun(lesson, lesson.seed);
-  const sites: WhatIfSite[] = [];
-  for (const [step, { experiment, scene }] of lesson.lesson.entries()) {
-    if (experiment === undefined) {
-      const frame = getFinalFrame(lesson, step);
-      sites.push({ lesson, step, history, frame, layers: scene?.show ?? [], endsAt: frame.at });
-      continue;
-    }
-    const setting = getStartSetting(experiment);
-    const input = buildExperimentInput(history.input, experiment, setting);
-    const setup = await setUpExperiment(history.input, { lessonStep: step, setting });
-    if ('problem' in input || 'problem' in setup) throw new Error(`${lesson.id} does not run`);
-    const run = new History(input, await loadComponents(input.scenario.cluster, input));
-    run.complete();
-    const frame = new ScenePlayback(setup.scene, 0).getFrame(Number.POSITIVE_INFINITY);
-    const endsAt = input.scenario.until;
-    sites.push({ lesson, step, setting, history: run, frame, layers: experiment.show, endsAt });
+  const { experiment, scene } = lesson.lesson[step];
+  if (experiment === undefined) {
+    const frame = getFinalFrame(lesson, step);
+    return { lesson, step, history, frame, layers: scene?.show ?? [], endsAt: frame.at };
   }
-  return sites;
+  const setting = getStartSetting(experiment);
+  const setup = await setUpExperiment(history.input, { lessonStep: step, setting });
+  const run = await computeExperimentHistory(history.input, experiment, setting);
+  if ('problem' in run || 'problem' in setup) throw new Error(`${lesson.id} does not run`);
+  const frame = new ScenePlayback(setup.scene, 0).getFrame(Number.POSITIVE_INFINITY);
+  const endsAt = run.input.scenario.until;
+  return { lesson, step, setting, history: run, frame, layers: experiment.show, endsAt };
 }
 
 async function listHandleActions({ history, frame, layers }: WhatIfSite): Promise<Action[]> {

@@ -1,5 +1,3 @@
-// @vitest-environment happy-dom
-
 import { group } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { CaptionLog } from '../../../src/explain/captions/captionLog';
@@ -16,6 +14,7 @@ import { createFigureViewBuilder } from '../../../src/worker/lessons/scene';
 import { readButtonLesson } from '../../support/buttonLessons';
 import { NIGHTLY } from '../../support/nightly';
 import {
+  buildSite,
   CORE_LESSONS,
   listWhatIfCases,
   playCase,
@@ -85,10 +84,8 @@ async function checkCase(whatIf: WhatIfCase): Promise<void> {
 }
 
 async function findCase(lesson: string, step: number, command: string): Promise<WhatIfCase> {
-  const [site] = (await listWhatIfCases(readButtonLesson(lesson))).filter(
-    (whatIf) => whatIf.step === step,
-  );
-  return { ...site, action: { do: 'kubectl', command } };
+  const site = await buildSite(readButtonLesson(lesson), step);
+  return { ...site, name: command, kind: 'kubectl', action: { do: 'kubectl', command } };
 }
 
 describe('while a pod is drawn as waiting', () => {
