@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Action } from '../../../../../src/actions/registry';
 import { buildLink } from '../../../../../src/features/session/links/buildLink';
 import { isVisuallyUnchanged } from '../../../../../src/features/session/playback/isVisuallyUnchanged';
@@ -22,8 +22,15 @@ const SECOND = 1_000_000;
 const crash = (target: string): Action => ({ do: 'crash', target, signal: 'KILL' });
 const kubectl = (command: string) => ({ do: 'kubectl', command }) as Action;
 
-async function openCompared(hash: string, ...actions: Action[]) {
+/** An open session would compute the rest of its lesson during the later tests. */
+async function openApp(hash: string) {
   const app = await openPlayedApp(hash);
+  onTestFinished(() => app.session.close());
+  return app;
+}
+
+async function openCompared(hash: string, ...actions: Action[]) {
+  const app = await openApp(hash);
   for (const action of actions) await app.session.playAction(action);
   await app.session.compareWith('without');
   await app.settle();
@@ -63,7 +70,7 @@ describe('a run and the same run without the latest action', () => {
   });
 
   it('keep the earlier actions in both', async () => {
-    const app = await openPlayedApp(ELECTION);
+    const app = await openApp(ELECTION);
     await app.session.playAction(crash('e1'));
     await app.playUntil(({ captions }) => captions.list.at(-1)?.speed === 'rest');
     await app.session.playAction(crash('e2'));
@@ -134,7 +141,7 @@ describe('a run and the same run without the latest action', () => {
     await app.playUntil();
     const hash = await formatLink(await buildLink(app.store.getState()));
     expect(hash).toContain('d=without');
-    const { comparison, instant, request } = (await openPlayedApp(hash)).store.getState();
+    const { comparison, instant, request } = (await openApp(hash)).store.getState();
     expect(comparison.difference).toEqual(app.getComparison().difference);
     expect([instant.compared.other.at, request.playing]).toEqual([
       comparison.difference.showAt,
@@ -152,7 +159,7 @@ describe('a run and the same run without the latest action', () => {
   });
 
   it('keep their difference back while it could answer a question', async () => {
-    const { store } = await openPlayedApp('#/s/minority-leader?t=1s');
+    const { store } = await openApp('#/s/minority-leader?t=1s');
     const state = { ...store.getState(), comparison: { difference: 'known' } };
     expect(getVisibleDifference(state)).toBeNull();
     expect(getVisibleDifference({ ...state, view: { ...state.view, free: true } })).toBe('known');
@@ -163,7 +170,7 @@ describe('a run and the same run without the latest action', () => {
   });
 
   it('are not offered before an action', async () => {
-    const { store, session } = await openPlayedApp(ELECTION);
+    const { store, session } = await openApp(ELECTION);
     expect(findComparisonTarget(store.getState())).toBeNull();
     await session.compareWith('without');
     expect(store.getState().comparison).toBeNull();
@@ -205,16 +212,16 @@ describe("a lesson's later actions", () => {
       await settle();
       return hasNewPod(store.getState().instant);
     };
-    const app = await openPlayedApp('#/s/taints?ed=27554d88&step=1&whatif=22s&t=22s');
+    const app = await openApp('#/s/taints?ed=27554d88&step=1&whatif=22s&t=22s');
     await app.session.act([kubectl('kubectl get pods')]);
     await app.session.playAction(crash('node-1'));
     const { actions, scenario } = app.store.getState().run.input;
     expect(actions.map(({ scriptEnd }) => scriptEnd)).toEqual([actions[0].at, undefined]);
     expect(await showsNewPod(app)).toBe(false);
     const packed = await encodeCommands(packActions(actions));
-    expect(
-      await showsNewPod(await openPlayedApp(`#/s/${scenario.id}?ed=27554d88&a=${packed}`)),
-    ).toBe(false);
+    expect(await showsNewPod(await openApp(`#/s/${scenario.id}?ed=27554d88&a=${packed}`))).toBe(
+      false,
+    );
     await app.session.undo();
     await app.session.compareWith('without');
     expect(await showsNewPod(app)).toBe(false);
@@ -261,7 +268,7 @@ describe("a lesson's users", () => {
       await app.playUntil();
       const { sentence } = app.getComparison().difference;
       expect(sentence.en).toMatch(FAILURES);
-      const linked = await openPlayedApp(await formatLink(await buildLink(app.store.getState())));
+      const linked = await openApp(await formatLink(await buildLink(app.store.getState())));
       expect(linked.store.getState().comparison.difference.sentence).toEqual(sentence);
     },
   );
@@ -275,7 +282,7 @@ describe("a lesson's users", () => {
   });
 
   it('do not return to a Service that the lesson has deleted', async () => {
-    const app = await openPlayedApp('#/s/cloud-load-balancers?s=service-deleted&whatif=76s&t=76s');
+    const app = await openApp('#/s/cloud-load-balancers?s=service-deleted&whatif=76s&t=76s');
     await app.session.playAction(crash('node-1'));
     expect(app.store.getState().run.input.actions[0].keepsUsers).toBeUndefined();
   });
@@ -320,7 +327,7 @@ describe("a step's request", () => {
 });
 
 it("a what-if during a lesson's pause of the scheduler does not leave it paused", async () => {
-  const app = await openPlayedApp('#/s/anti-affinity?s=replicas-apart&whatif=8.1s&t=8.1s');
+  const app = await openApp('#/s/anti-affinity?s=replicas-apart&whatif=8.1s&t=8.1s');
   await app.session.playAction(crash('controller-manager'));
   const { scenario, actions } = app.store.getState().run.input;
   expect(actions[0].scriptEnd).toBe(8_200_000);
@@ -332,7 +339,7 @@ it("a what-if during a lesson's pause of the scheduler does not leave it paused"
 });
 
 it("a what-if's terminal talks to a member that runs", async () => {
-  const app = await openPlayedApp('#/s/minority-leader?s=one-leader&whatif=1.1s&t=1.1s');
+  const app = await openApp('#/s/minority-leader?s=one-leader&whatif=1.1s&t=1.1s');
   await app.session.playAction(crash('e1'));
   await app.playUntil();
   const state = app.store.getState();
@@ -363,7 +370,7 @@ it('a short step is drawn only if something would move, on either side', async (
 
 describe('two branches', () => {
   async function openBranches() {
-    const app = await openPlayedApp('#/s/first-election?t=3s');
+    const app = await openApp('#/s/first-election?t=3s');
     await app.session.act([crash('e4')]);
     await app.session.compareWith('A');
     await app.settle();
@@ -386,7 +393,7 @@ describe('two branches', () => {
   });
 
   it('of two releases are named after those', async () => {
-    const { store, session } = await openPlayedApp('#/s/first-election?t=3s');
+    const { store, session } = await openApp('#/s/first-election?t=3s');
     await session.actAtStart([{ do: 'useEtcd', version: '3.4' } as Action]);
     await session.compareWith('A');
     const { own, other } = store.getState().comparison.headings;
@@ -397,7 +404,7 @@ describe('two branches', () => {
   });
 
   it('stay closed when closed before the difference is known', async () => {
-    const { store, session, settle } = await openPlayedApp('#/s/first-election?t=3s');
+    const { store, session, settle } = await openApp('#/s/first-election?t=3s');
     await session.act([crash('e4')]);
     void session.compareWith('A');
     await session.compareWith(null);
@@ -433,7 +440,7 @@ it.each([20_000, SECOND, 360 * SECOND])(
 );
 
 it('the request figure draws a typed command, with and without the change before it', async () => {
-  const app = await openPlayedApp('#/s/rbac?s=role&whatif=13.001s&t=13.001s');
+  const app = await openApp('#/s/rbac?s=role&whatif=13.001s&t=13.001s');
   const monitor = 'system:serviceaccount:team:monitor';
   for (const line of [
     `create rolebinding v --clusterrole=view --user=${monitor}`,
