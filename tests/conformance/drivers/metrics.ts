@@ -186,14 +186,16 @@ const RECORDED_SERIES =
 /** Compares the counters that one request raises. The cases share a cluster, in their order. */
 function createRequestsDriver(): Driver {
   let shared: KubeCluster | undefined;
+  let latestScrape: string | undefined;
   return (testCase) => {
     const { user, request, expect } = testCase as unknown as Step;
     shared ??= createBareCluster({}, ['alice']);
-    const before = scrape(shared);
+    const before = latestScrape ?? scrape(shared);
     const { code } = startRequest(shared, user, request)().response;
     // A watch is counted when it ends.
     shared.runFor(request.path.includes('watch=true') ? 1.1 : 0.05);
-    const increase = selectIncrease(before, scrape(shared), RECORDED_SERIES);
+    latestScrape = scrape(shared);
+    const increase = selectIncrease(before, latestScrape, RECORDED_SERIES);
     return compareExactly(`${request.verb} ${request.path}`, expect, { code, increase });
   };
 }

@@ -29,6 +29,7 @@ import { listStoreChanges, type StoreChange } from './storeChanges';
 export type PodsBecome = 'Pending' | 'Ready' | 'Available';
 
 const MANAGER = 'controllers/controller-manager';
+const CLOUD_MANAGER = 'cloud/cloud-controller-manager';
 /**
  * Seconds into the run at which a case starts. By then all components are running and their caches
  * have synced.
@@ -62,6 +63,39 @@ interface HarnessOptions {
   readonly impliesNamespaces?: boolean;
 }
 
+/** Boots that cases share. A fake cloud has state, so a case with one boots its own cluster. */
+const sharedBoots = new Map<string, KubeCluster>();
+
+/** Returns a cluster whose API server answers, and whose scheduler and managers are stopped. */
+function bootCluster(now: string, release: string, flags: object, cloud?: FakeCloud): KubeCluster {
+  const key = JSON.stringify([now, release, flags]);
+  const shared = cloud ? undefined : sharedBoots.get(key);
+  if (shared) return shared.fork();
+  const cluster = new KubeCluster({
+    cluster: {
+      etcd: { members: 1 },
+      nodes: 0,
+      ...(cloud && {
+        cloud: { flags: { 'cluster-cidr': cloud.given.clusterCIDRs ?? '10.244.0.0/16' } },
+      }),
+      controllers: { flags },
+      clients: [{ name: 'c1' }],
+      // The vectors' README says "no admission (… no token volume)". No other controller runs, so
+      // there is no `default` service account.
+      apiserver: { flags: { 'disable-admission-plugins': 'ServiceAccount' } },
+    },
+    start: formatTimestamp(0, parseTime(now) - CASE_START_SECONDS * 1_000_000),
+    kubeVersion: `${release}.9`,
+    ready: 0,
+  });
+  if (cloud) cluster.replaceComponent(PROVIDER_ID, cloud);
+  for (const id of ['scheduler/scheduler', MANAGER, ...(cloud ? [CLOUD_MANAGER] : [])])
+    cluster.send(id, { type: 'STOP' });
+  cluster.runUntil(3);
+  if (!cloud) sharedBoots.set(key, cluster.fork());
+  return cluster;
+}
+
 /** A cluster in which only the case's controllers run, and only when a step tells them to. */
 export class ControllerHarness {
   private readonly cluster: KubeCluster;
@@ -84,28 +118,8 @@ export class ControllerHarness {
     { release = '1.34', cloud, flags = {}, impliesNamespaces = true }: HarnessOptions = {},
   ) {
     this.cloud = cloud;
-    this.id = cloud ? 'cloud/cloud-controller-manager' : MANAGER;
-    this.cluster = new KubeCluster({
-      cluster: {
-        etcd: { members: 1 },
-        nodes: 0,
-        ...(cloud && {
-          cloud: { flags: { 'cluster-cidr': cloud.given.clusterCIDRs ?? '10.244.0.0/16' } },
-        }),
-        controllers: { flags },
-        clients: [{ name: 'c1' }],
-        // The vectors' README says "no admission (… no token volume)". No other controller runs, so
-        // there is no `default` service account.
-        apiserver: { flags: { 'disable-admission-plugins': 'ServiceAccount' } },
-      },
-      start: formatTimestamp(0, parseTime(now) - CASE_START_SECONDS * 1_000_000),
-      kubeVersion: `${release}.9`,
-      ready: 0,
-    });
-    if (cloud) this.cluster.replaceComponent(PROVIDER_ID, cloud);
-    for (const id of new Set(['scheduler/scheduler', MANAGER, this.id]))
-      this.cluster.send(id, { type: 'STOP' });
-    this.cluster.runUntil(3);
+    this.id = cloud ? CLOUD_MANAGER : MANAGER;
+    this.cluster = bootCluster(now, release, flags, cloud);
     const storedObjects = objects.map((object, i) => toStoredObject(object, now, i));
     storeGivenObjects(this.cluster, storedObjects, now, impliesNamespaces);
     this.initialObjects = new Map(storedObjects.map((object) => [getObjectRef(object), object]));
@@ -113,7 +127,8 @@ export class ControllerHarness {
     this.startRevision = this.revision;
     this.cluster.send(this.id, { type: 'START' });
     this.cluster.runUntilTrue(() => {
-      this.setWorkers([]);
+      if (this.manager.controllers.values().some(({ workers }) => workers.length > 0))
+        this.setWorkers([]);
       return this.haveCachesSynced();
     });
     // Shift delayed keys so that their delays count from the start of the case.
