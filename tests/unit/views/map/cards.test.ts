@@ -4,6 +4,7 @@ import { mapNarrator } from '../../../../src/explain/captions/map/narrator';
 import type { Caption } from '../../../../src/explain/captions/types';
 import type { Lang } from '../../../../src/i18n/text';
 import type { History } from '../../../../src/player/history';
+import { memoizeByIdentity } from '../../../../src/sim/base/kernel/memoize';
 import { buildMatrixView } from '../../../../src/sim/cluster/inspection/scheduler/matrixView';
 import { reviewAttemptAtEvent } from '../../../../src/sim/cluster/inspection/scheduler/review';
 import { findChosenWorkload } from '../../../../src/store/chosenWorkload';
@@ -199,21 +200,29 @@ describe('the component that acts', () => {
     scale,
   );
 
-  function drawCaption(history: History, caption: Caption, box: Box = LAPTOP, lang: Lang = 'en') {
+  const getCaptions = memoizeByIdentity((history: History) => listCaptions(mapNarrator, history));
+
+  /** Returns a function that draws the caption's moment in a box. */
+  function prepareCaption(history: History, caption: Caption) {
     const { decision } = getDetails(caption);
     const review = decision === undefined ? null : reviewAttemptAtEvent(history, decision);
     const work = findCaptionWork(
       caption,
       review ? buildPlacement(buildMatrixView(review)) : undefined,
     );
-    const map = draw(buildMapModel(observe(history, caption.eventCount)), box, { lang });
-    const marks = work ? addCardWork(map, work) : map.marks;
-    return { ...map, marks: addCaption({ ...map, marks }, caption, []) };
+    const model = buildMapModel(observe(history, caption.eventCount));
+    return (box: Box = LAPTOP, lang: Lang = 'en') => {
+      const map = draw(model, box, { lang });
+      const marks = work ? addCardWork(map, work) : map.marks;
+      return { ...map, marks: addCaption({ ...map, marks }, caption, []) };
+    };
   }
   const findCaption = (history: History, kind: string) =>
-    listCaptions(mapNarrator, history).findLast((it) => it.kind === kind) ?? expect.fail(kind);
+    getCaptions(history).findLast((it) => it.kind === kind) ?? expect.fail(kind);
   const readWork = (history: History, kind: string, box?: Box) =>
-    readTexts(drawCaption(history, findCaption(history, kind), box), 'card-work').filter(Boolean);
+    readTexts(prepareCaption(history, findCaption(history, kind))(box), 'card-work').filter(
+      Boolean,
+    );
 
   test.each(PICTURE_BOXES.slice(0, 3))('the scheduler shows the scores at %i × %i', (...box) => {
     const work = readWork(scaled, 'bind', box);
@@ -232,7 +241,8 @@ describe('the component that acts', () => {
 
   test('the controller manager shows what it wants and has, and no remark repeats it', () => {
     expect(readWork(scaled, 'compare')).toEqual(['wants', '4', 'has', '3']);
-    expect(readTexts(drawCaption(scaled, findCaption(scaled, 'compare')), 'remark')).toEqual([]);
+    const map = prepareCaption(scaled, findCaption(scaled, 'compare'))();
+    expect(readTexts(map, 'remark')).toEqual([]);
   });
 
   test('the API server shows its checks, and etcd its commit', () => {
@@ -261,9 +271,10 @@ describe('the component that acts', () => {
 
   test('the work stays inside its card', () => {
     for (const history of [scaled, closed])
-      for (const caption of listCaptions(mapNarrator, history))
+      for (const caption of getCaptions(history)) {
+        const drawCaption = prepareCaption(history, caption);
         expectRoom((box, lang) => {
-          const map = drawCaption(history, caption, box, lang);
+          const map = drawCaption(box, lang);
           const cards = Object.values(map.cards);
           for (const mark of map.marks.filter(({ className }) => className.includes('card-work')))
             expect(
@@ -272,6 +283,7 @@ describe('the component that acts', () => {
             ).toBe(true);
           return { ...map, marks: map.marks.filter(({ key }) => key !== 'remark') };
         });
+      }
   });
 });
 
