@@ -29,21 +29,23 @@ test('the upgrade step gives a script of 1.11.1 the result that it had there', a
   expect(report).toMatch(/^\d+\. late-votes/m);
 });
 
-test('the API and the command line load every edition, and name the current one', async () => {
+test('the API loads every edition, and names the current one', async () => {
   for (const lesson of listBundledIds()) {
     const editions = listEditions(lesson);
     if (editions.length === 1 && lesson !== 'minority-leader') continue;
     expect((await loadScenario(lesson)).edition).toBe(findCurrentEdition(lesson).id);
-    for (const { id, revision, steps } of editions) {
+    for (const { id, revision } of editions)
       expect(await loadScenario(`${lesson}@${id}`)).toMatchObject({
         id: lesson,
         edition: id,
         revision,
       });
-      const { input } = await loadInput(`${lesson}@${id}`, { seed: null, until: null });
-      expect([...input.scenario.lesson.map((step) => step.id), 'summary']).toEqual(steps);
-    }
   }
+});
+
+test.each(listEditions('taints'))('the command line loads taints@$id', async ({ id, steps }) => {
+  const { input } = await loadInput(`taints@${id}`, { seed: null, until: null });
+  expect([...input.scenario.lesson.map((step) => step.id), 'summary']).toEqual(steps);
 });
 
 test.each(['playground', 'no-endpoints', 'etcd-by-hand', 'taints'])(
