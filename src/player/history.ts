@@ -182,7 +182,7 @@ export class History {
       digests: this.digests,
       cuts: truncateIntervals(this.cuts, at),
       transitions: this.transitions?.until(eventCount) ?? null,
-      timeline: this.timelineBuilder.copyPrefix(eventCount, at),
+      timeline: this.timelineBuilder.copyPrefix(eventCount),
       samples: this.samples.copyPrefix(at, !this.bounds.isHeadless && showsSamples(input)),
       answers: this.answers.filter(({ event }) => event < eventCount),
     };

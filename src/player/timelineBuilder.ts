@@ -1,11 +1,9 @@
 /** Builds a run's timeline view incrementally. */
 
 import type { Micros, SimEvent } from '../sim/base/kernel/types';
-import { parseMemberName } from '../sim/control-plane/etcd/members';
 import type {
   EventShape,
   EventView,
-  LeaderBandView,
   PartitionInterval,
   TimelineView,
 } from '../sim/kube/contract/contract';
@@ -23,14 +21,11 @@ interface TimelineSource {
   readonly length: number;
   readonly endAt: number;
   readonly sampleInterval: number | null;
-  readonly cuts: TimelineView['cuts'];
   event(id: number): SimEvent | undefined;
   isInMemory(id: number): boolean;
   iterateEvents(from: number): Iterable<SimEvent>;
   getTimeAfterEvents(eventCount: number): Micros;
 }
-
-type LeaderTerm = Omit<LeaderBandView, 'side'>;
 
 /** The events that a very busy run lists regardless of the cursor. */
 const LANDMARK_SHAPES: readonly EventShape[] = ['user', 'role', 'error'];
@@ -48,8 +43,6 @@ const DETAILED_PAGES = { before: 3, after: 6 };
  */
 export class TimelineBuilder {
   private events: readonly EventView[] = [];
-  private readonly endedTerms: LeaderTerm[] = [];
-  private readonly openTerms = new Map<string, LeaderTerm>();
   private scannedEvents = 0;
   private isVisibleOnly = false;
   /** `events` holds only landmarks; other events are listed only around the cursor. */
@@ -58,32 +51,20 @@ export class TimelineBuilder {
   private nearbyEvents: readonly EventView[] = [];
   private nearbyRange: readonly [from: number, to: number] = [0, 0];
 
-  /** Returns a copy with the first `eventCount` events, which are those before `at`. */
-  copyPrefix(eventCount: number, at: Micros): TimelineBuilder {
+  /** Returns a copy with the first `eventCount` events. */
+  copyPrefix(eventCount: number): TimelineBuilder {
     const copy = new TimelineBuilder();
     copy.scannedEvents = Math.min(eventCount, this.scannedEvents);
     copy.isVisibleOnly = this.isVisibleOnly;
     copy.isLandmarksOnly = this.isLandmarksOnly;
     copy.page = Math.floor(eventCount / EVENTS_PER_PAGE);
     copy.events = this.events.slice(0, this.events.findLastIndex(({ id }) => id < eventCount) + 1);
-    for (const leaderTerm of truncateIntervals(
-      [...this.endedTerms, ...this.openTerms.values()],
-      at,
-    ))
-      if (leaderTerm.to === null) copy.openTerms.set(leaderTerm.member, leaderTerm);
-      else copy.endedTerms.push(leaderTerm);
     return copy;
   }
 
   build(history: TimelineSource): TimelineView {
     this.scan(history);
-    const { cuts, endAt } = history;
-    const bands = [...this.endedTerms, ...this.openTerms.values()].map((leaderTerm) => ({
-      ...leaderTerm,
-      side: getLeaderSide(cuts, leaderTerm.member, leaderTerm.to ?? endAt),
-    }));
-    bands.sort((a, b) => a.from - b.from || (a.member < b.member ? -1 : 1));
-    const timeline = { start: 0, end: endAt, events: this.events, bands, cuts };
+    const timeline = { start: 0, end: history.endAt, events: this.events };
     return this.isLandmarksOnly
       ? { ...timeline, ...this.addDetailAroundCursor(history) }
       : timeline;
@@ -144,7 +125,6 @@ export class TimelineBuilder {
         ? !this.isLandmarksOnly || LANDMARK_SHAPES.includes(view.shape)
         : !this.isVisibleOnly;
       if (isIncluded) added.push(view);
-      this.trackLeaders(event);
     }
     this.scannedEvents = history.length;
     if (added.length > 0) this.events = this.events.concat(added);
@@ -183,44 +163,6 @@ export class TimelineBuilder {
       },
     };
   }
-
-  /** Opens and closes leader terms for an event. */
-  private trackLeaders(event: SimEvent): void {
-    const { at: from, notes } = event;
-    for (const { reason, about, data } of notes) {
-      if (reason !== 'role') continue;
-      this.endTerm(about, from);
-      if (data.to === 'leader')
-        this.openTerms.set(about, { member: about, term: Number(data.term), from, to: null });
-    }
-    const stopped = getStoppedMember(event);
-    if (stopped !== null) this.endTerm(stopped, from);
-  }
-
-  private endTerm(member: string, to: number): void {
-    const leaderTerm = this.openTerms.get(member);
-    if (leaderTerm === undefined) return;
-    this.openTerms.delete(member);
-    this.endedTerms.push({ ...leaderTerm, to });
-  }
-}
-
-function getStoppedMember(event: SimEvent): string | null {
-  const { signal } = event.body as { signal?: string };
-  const isKilled = event.body.type === 'STOP' && signal !== 'TERM';
-  const hasEnded = event.notes.some(({ reason }) => reason === 'exited' || reason === 'wiped');
-  return isKilled || hasEnded ? parseMemberName(event.to) : null;
-}
-
-/**
- * Returns the partition side that a leader was on when its term ended, if a partition was in effect
- * then or just before.
- */
-function getLeaderSide(cuts: TimelineView['cuts'], member: string, at: number): string {
-  const cut = cuts.findLast(
-    ({ from, to }) => from < at && (to === null || to >= at || at - to < 1_000_000),
-  );
-  return cut?.sides.find(({ members }) => members.includes(member))?.letter ?? '';
 }
 
 /**

@@ -28,8 +28,6 @@ export const EMPTY_TIMELINE: TimelineView = {
   start: 0,
   end: 0,
   events: [],
-  bands: [],
-  cuts: [],
 };
 
 /**

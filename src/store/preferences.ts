@@ -15,7 +15,6 @@ export interface Preferences {
   readonly hintSeen: boolean;
   /** Whether single-key shortcuts are enabled. */
   readonly letterKeys: boolean;
-  readonly lanesOpen: boolean;
   readonly pace: Pace;
 }
 
@@ -27,7 +26,6 @@ const DEFAULT_PREFERENCES: Preferences = {
   reducedMotion: null,
   hintSeen: false,
   letterKeys: true,
-  lanesOpen: false,
   pace: 'steps',
 };
 
@@ -52,7 +50,6 @@ export function getPreferenceChanges(before: View, after: View): Partial<Prefere
     ...(isUserTheme && before.theme !== after.theme && { theme: after.theme }),
     ...(before.reducedMotion !== after.reducedMotion && { reducedMotion: after.reducedMotion }),
     ...(before.letterKeys !== after.letterKeys && { letterKeys: after.letterKeys }),
-    ...(before.lanesOpen !== after.lanesOpen && { lanesOpen: after.lanesOpen }),
     ...(before.pace !== after.pace && { pace: after.pace }),
     ...(before.hint && !after.hint && { hintSeen: true }),
   };

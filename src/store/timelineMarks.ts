@@ -1,4 +1,4 @@
-/** The user's bookmarks, breakpoints and event search. */
+/** The user's bookmarks and breakpoints. */
 import type { BreakHit, BreakSpec } from '../player/breakpoints';
 
 export interface Bookmark {
@@ -12,15 +12,12 @@ export interface TimelineMarks {
   readonly breakpoints: readonly BreakSpec[];
   /** Where this run hits the breakpoints, sorted by time. */
   readonly breakpointHits: readonly BreakHit[];
-  /** The event search text. */
-  readonly search: string;
 }
 
 export const NO_MARKS: TimelineMarks = {
   bookmarks: [],
   breakpoints: [],
   breakpointHits: [],
-  search: '',
 };
 
 /** Adds a bookmark, or removes the one at that time. */

@@ -90,8 +90,6 @@ export interface View {
   readonly marksOpen: boolean;
   /** Whether the bar shows the timeline. Null means automatic; see `showsTimeline`. */
   readonly timelineOpen: boolean | null;
-  /** Whether the timeline shows its lanes instead of the scrubber and the activity feed. */
-  readonly lanesOpen: boolean;
   /** Whether the form for a write to etcd is open. */
   readonly proposing: boolean;
   /**
@@ -248,7 +246,6 @@ export const DEFAULT_VIEW: View = {
   built: null,
   marksOpen: false,
   timelineOpen: null,
-  lanesOpen: false,
   proposing: false,
   consoleLine: null,
   maximized: false,

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { createQuestionLink } from './support/links';
-import { expect, expectAccessible, open, snapshot, test, waitUntilReady } from './support/test';
+import { expect, expectAccessible, open, snapshot, test } from './support/test';
 import { openTab } from './support/workspace';
 
 const feed = (page: Page) => page.getByRole('list', { name: 'Activity' });
@@ -54,17 +54,4 @@ test('the scrubber and the feed end at an open question', async ({ page }) => {
   const { at, end } = await snapshot(page);
   expect(at).toBeLessThan(end.at);
   await expect(milestones(page).locator('li:not(.is-past)')).toHaveCount(0);
-});
-
-test('the lanes are two clicks away, and the choice is remembered', async ({ reloading: page }) => {
-  await open(page, '#/s/minority-leader?t=2s&free=1');
-  await openTab(page, 'Activity');
-  await page.getByRole('button', { name: 'Lanes' }).click();
-  await expect(page.locator('.tl-plot')).toBeVisible();
-  await page.reload();
-  await waitUntilReady(page);
-  await page.getByRole('button', { name: 'Hide lanes' }).click();
-  await expect(page.locator('.tl-plot')).toBeHidden();
-  await page.keyboard.press('Alt+b');
-  await expect(page.locator('.tl-track-bookmark')).toBeVisible();
 });

@@ -109,8 +109,7 @@ async function expectFutureHidden(page: Page): Promise<void> {
   await page.keyboard.press('End');
   await page.evaluate(() => window.orrery?.settled());
   expect((await snapshot(page)).at).toBe(at);
-  // A step that compares branches shows the lanes instead of the scrubber.
-  await expect(page.locator('.tl-track-hidden, .tl-hidden').first()).toBeVisible();
+  await expect(page.locator('.tl-track-hidden')).toBeVisible();
 }
 
 function openQuestion(page: Page) {

@@ -86,8 +86,6 @@ export const tenEvents: TimelineView = {
   start: 0,
   end: 10 * second,
   events: Array.from({ length: 10 }, (_, id) => createEvent(id)),
-  bands: [],
-  cuts: [],
 };
 
 export const lessonAnswer: Queries['lesson']['response'] = {

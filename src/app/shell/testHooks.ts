@@ -6,7 +6,6 @@ import type { CausalChainView } from '../../sim/kube/contract/contract';
 import { getDockTab, isDockClosed } from '../../store/actionSelectors';
 import { getPageName } from '../../store/homePictures';
 import { getStagePanel } from '../../store/panelSelectors';
-import { type Preferences, writePreferences } from '../../store/preferences';
 import { formatSelection } from '../../store/selection';
 import type { AddressBar } from '../../store/services/addressBar';
 import type { Session } from '../../store/services/session';
@@ -29,7 +28,7 @@ interface TestHooks {
    * Clears all state but keeps the loaded code, so the next URL opens as for a new visitor, or as
    * for one who has saved these preferences.
    */
-  reset(preferences?: Partial<Preferences>): Promise<void>;
+  reset(): Promise<void>;
   snapshot(): unknown;
   /** Eight hex digits that hash the state at the cursor. */
   fingerprint(): Promise<string>;
@@ -79,10 +78,9 @@ export function createTestHooks({ store, session, address, startOver }: TestHook
     get ready() {
       return waitForFirstPage(store);
     },
-    async reset(preferences) {
+    async reset() {
       session.close();
       clearStorage();
-      if (preferences !== undefined) writePreferences(preferences);
       window.scrollTo(0, 0);
       startOver();
     },

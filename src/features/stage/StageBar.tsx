@@ -233,11 +233,7 @@ function ToolEntries({ hasMenuEntries, hasViews }: ToolEntriesProps): ReactEleme
       <ViewButton
         aria-pressed={hasTimeline}
         disabled={needsTimeline}
-        changes={
-          hasTimeline
-            ? { timelineOpen: false, lanesOpen: false, marksOpen: false }
-            : { timelineOpen: true }
-        }
+        changes={hasTimeline ? { timelineOpen: false, marksOpen: false } : { timelineOpen: true }}
       >
         {timelineTexts[lang].timeline}
       </ViewButton>

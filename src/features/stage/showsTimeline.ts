@@ -13,7 +13,7 @@ import { getWhatIf } from '../../store/whatIf';
 export function showsTimeline(state: State): boolean {
   const { run, view } = state;
   if (run === null || hasTries(state)) return view.timelineOpen === true;
-  if (view.lanesOpen || view.marksOpen || showsCharts(state)) return true;
+  if (view.marksOpen || showsCharts(state)) return true;
   if (getWhatIf(state) !== null)
     return view.timelineOpen ?? (run.hasUsers === true && state.comparison === null);
   const { scenario } = run.input;

@@ -49,8 +49,7 @@ export const DOCUMENT_FIELDS: readonly FieldGroup[] = [
       charts: 'The charts of the panel `charts`. The default is the four that move most.',
       branches:
         'Variations of the run, named B, C and D. The page opens with the original run, A, compared with B.',
-      lanes:
-        'The rows of the timeline. The default is `client`, `raft`, `log` and `net`, or the stores of a consistency lab.',
+      lanes: 'Has no effect, because the timeline has one row.',
       focus: 'What is selected when the page opens, such as `etcd/e1`.',
     },
   },

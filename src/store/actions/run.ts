@@ -42,7 +42,7 @@ function getResetState(state: State, { change }: RequestedRun): Partial<State> {
       return {
         selection: change.selection,
         workload: change.workload,
-        marks: { ...state.marks, bookmarks: change.bookmarks, search: '' },
+        marks: { ...state.marks, bookmarks: change.bookmarks },
         story: change.story,
         steps: NO_COMMAND_PLAYBACK,
         captions: NO_CAPTIONS,

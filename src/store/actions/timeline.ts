@@ -1,4 +1,4 @@
-/** Store actions for the timeline's bookmarks, breakpoints and text search. */
+/** Store actions for the timeline's bookmarks and breakpoints. */
 
 import type { BreakHit, BreakSpec } from '../../player/breakpoints';
 import type { Store } from '../store';
@@ -33,11 +33,6 @@ export function toggleBreakpoint(store: Store, spec: BreakSpec): void {
 
 export function showBreakpointHits(store: Store, breakpointHits: readonly BreakHit[]): void {
   changeMarks(store, (marks) => ({ ...marks, breakpointHits }));
-}
-
-/** Sets the text to search for in the timeline's events. An empty string ends the search. */
-export function searchEvents(store: Store, search: string): void {
-  changeMarks(store, (marks) => ({ ...marks, search }));
 }
 
 function changeMarks(store: Store, change: (marks: TimelineMarks) => TimelineMarks): void {

@@ -155,7 +155,6 @@ const KINDS = {
         reducedMotion: nullable(flag),
         hintSeen: flag,
         letterKeys: flag,
-        lanesOpen: flag,
         pace: oneOf('steps', 'real'),
       },
     ),

@@ -13,8 +13,6 @@ import type Axe from 'axe-core';
 import { plainTest } from './plainTest';
 
 interface PageFixtures {
-  /** `test.use({ lanesOpen: true })` starts `page` and `reloading` with the timeline's lanes. */
-  readonly lanesOpen: boolean;
   /** A page that is already loaded and has been reset since the previous test. See `WarmPage`. */
   readonly page: Page;
   /** The same for a test that reloads its page, which would leave `page` cold for later tests. */
@@ -24,7 +22,6 @@ interface PageFixtures {
 }
 
 export const test = plainTest.extend<PageFixtures, { warm: WarmPage }>({
-  lanesOpen: [false, { option: true }],
   warm: [
     async ({ browser }, use) => {
       const warm = new WarmPage(browser);
@@ -33,18 +30,17 @@ export const test = plainTest.extend<PageFixtures, { warm: WarmPage }>({
     },
     { scope: 'worker' },
   ],
-  page: async ({ warm, viewport, hasTouch, baseURL, lanesOpen }, use) => {
+  page: async ({ warm, viewport, hasTouch, baseURL }, use) => {
     const page = await warm.reset(
       baseURL ?? '',
       viewport ?? SIZES[0],
       hasTouch ? 'touch' : 'pointer',
-      lanesOpen,
     );
     await expectNoErrors(page, baseURL ?? '', () => use(page));
     await release(page);
   },
-  reloading: async ({ warm, viewport, baseURL, lanesOpen }, use) => {
-    const page = await warm.reset(baseURL ?? '', viewport ?? SIZES[0], 'reloading', lanesOpen);
+  reloading: async ({ warm, viewport, baseURL }, use) => {
+    const page = await warm.reset(baseURL ?? '', viewport ?? SIZES[0], 'reloading');
     await expectNoErrors(page, baseURL ?? '', () => use(page));
     await release(page);
   },
@@ -93,7 +89,6 @@ class WarmPage {
     baseURL: string,
     { width, height }: { width: number; height: number },
     purpose: PagePurpose,
-    lanesOpen: boolean,
   ): Promise<Page> {
     const page = this.pages.get(purpose) ?? (await this.open(baseURL, purpose));
     await page.emulateMedia({ reducedMotion: 'no-preference' });
@@ -111,12 +106,12 @@ class WarmPage {
     }
     // The previous test may have ended during a reload.
     await page.waitForFunction(() => window.orrery !== undefined);
-    await page.evaluate(async (hasLanes) => {
-      await window.orrery?.reset(hasLanes ? { lanesOpen: true } : undefined);
+    await page.evaluate(async () => {
+      await window.orrery?.reset();
       // Media queries update on a frame. Without one, the page would miss that the next test
       // reduces motion again.
       await new Promise(requestAnimationFrame);
-    }, lanesOpen);
+    });
     await restoreWindow(page);
     await page.setViewportSize({ width, height });
     return page;

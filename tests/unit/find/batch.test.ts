@@ -147,7 +147,8 @@ describe('a search', () => {
     expect(await findFirst(ask)).toEqual(report);
     const { history, at } = replay(report.best.document);
     expect(report.best.addedActions).toHaveLength(1);
-    expect(history.timeline.bands.length).toBeGreaterThan(1);
+    const elections = history.timeline.events.filter(({ label }) => label.includes('leader, term'));
+    expect(elections.length).toBeGreaterThan(1);
     expect(at(history.getEventCountAt(report.best.at - 1_000_000), 'etcd.term')).toBeGreaterThan(1);
   });
 

@@ -95,7 +95,6 @@ describe('a run that is too long to keep in memory', () => {
       events.filter(({ shape }) => shape === 'user');
     expect(getUserEvents(all)).not.toEqual([]);
     expect(getUserEvents(partial)).toEqual(getUserEvents(all));
-    expect([partial.bands, partial.cuts]).toEqual([all.bands, all.cuts]);
   });
 
   it('yields to other queries while answering one about the whole run', async () => {

@@ -2,8 +2,6 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   advanceTime,
-  createCompressedAxis,
-  createLinearAxis,
   getGapWallSeconds,
   getNextRate,
   PLAYBACK_RATES,
@@ -105,56 +103,5 @@ describe('rates', () => {
       ...PLAYBACK_RATES.slice(0, -1),
     ]);
     expect([getNextRate(3, 1), getNextRate(3, -1)]).toEqual([5, 2]);
-  });
-});
-
-describe('the compressed axis', () => {
-  const story = [2.48, 2.9, 2.901, 2.925, 3.39, 3.48, 3.5, 3.95, 4.1].map((time) => time * SECOND);
-
-  it('folds the idle time before the first visible event', () => {
-    const axis = createCompressedAxis(story, 0, 4.106 * SECOND);
-    expect(axis.breaks).toHaveLength(1);
-    expect(axis.breaks[0]?.from).toBeGreaterThan(0.05 * SECOND);
-    expect(axis.breaks[0]?.to).toBeLessThan(2.48 * SECOND);
-    expect(axis.toX(2.48 * SECOND, 790)).toBeLessThan(200);
-  });
-
-  it('folds nothing when events are even, or when nothing would be left', () => {
-    const even = Array.from({ length: 20 }, (_, index) => index * 5 * SECOND);
-    expect(createCompressedAxis(even, 0, 95 * SECOND).breaks).toEqual([]);
-    expect(createCompressedAxis([5 * SECOND], 0, 10 * SECOND).breaks).toEqual([]);
-    expect(createCompressedAxis([], 0, 10 * SECOND).breaks).toEqual([]);
-  });
-
-  it('shows a burst of milliseconds between minutes of waiting', () => {
-    const burst = [300, 300.05, 300.1, 340, 340.1].map((time) => time * SECOND);
-    const axis = createCompressedAxis(burst, 0, 345 * SECOND);
-    expect(axis.breaks).toHaveLength(3);
-    const apart = axis.toX(300.1 * SECOND, 1000) - axis.toX(300 * SECOND, 1000);
-    expect(apart).toBeGreaterThan(100);
-  });
-
-  it('is invertible, monotonic and spans the width', () => {
-    const width = fc.integer({ min: 50, max: 3000 });
-    const share = fc.double({ min: 0, max: 1, noNaN: true });
-    fc.assert(
-      fc.property(times, width, share, fc.boolean(), (visible, wide, part, compress) => {
-        const end = 420 * SECOND;
-        const axis = compress ? createCompressedAxis(visible, 0, end) : createLinearAxis(0, end);
-        expect(axis.toX(0, wide)).toBeCloseTo(0, 6);
-        expect(axis.toX(end, wide)).toBeCloseTo(wide, 6);
-        expect(axis.toX(axis.toTime(part * wide, wide), wide)).toBeCloseTo(part * wide, 4);
-        const at = part * end;
-        expect(Math.abs(axis.toTime(axis.toX(at, wide), wide) - at)).toBeLessThan(1);
-        expect(axis.toX(Math.min(at + SECOND, end), wide)).toBeGreaterThanOrEqual(
-          axis.toX(at, wide),
-        );
-      }),
-    );
-  });
-
-  it('maps everything to zero when it has no length', () => {
-    const axis = createCompressedAxis([0, 0], 0, 0);
-    expect([axis.toX(0, 100), axis.toTime(50, 100)]).toEqual([0, 0]);
   });
 });

@@ -44,7 +44,7 @@ describe.each(['light', 'dark', 'projector'])('the colors of theme %s', (theme) 
   test('1.4.3 Contrast: text has 4.5:1, and 7:1 in the projector theme', () => {
     expect(findLowContrastPairs(4.5, TEXT, ['bg', 'panel'])).toEqual([]);
     expect(findLowContrastPairs(4.5, ['on-solid'], SOLID)).toEqual([]);
-    expect(findLowContrastPairs(4.5, ['ink'], ['term-odd', 'term-even'])).toEqual([]);
+    expect(findLowContrastPairs(4.5, ['ink'], ['term-odd'])).toEqual([]);
     if (theme === 'projector') expect(findLowContrastPairs(7, TEXT, ['bg'])).toEqual([]);
   });
 

@@ -114,7 +114,7 @@ function parseEventCommand([, digits = '']: RegExpExecArray, state: State): Pale
   if (run === null) return [];
   const horizon = getQuestionHorizon(state);
   if (id >= (horizon === null ? instant.end.eventCount : countEventsUntil(run, horizon))) return [];
-  // A hidden event is listed only while the lanes are open.
+  // A hidden event is listed only while the search of events is open.
   const event = findEventById(run.timeline, id);
   return [
     {

@@ -18,8 +18,8 @@ export function computeOnDemand(player: Player, store: Store): Player {
   function sendRequests(state: State): void {
     const { run, runId } = state;
     if (run === null) return;
-    if (showsLanes(state) !== listsHiddenEvents) {
-      listsHiddenEvents = showsLanes(state);
+    if (needsAllEvents(state) !== listsHiddenEvents) {
+      listsHiddenEvents = needsAllEvents(state);
       player.query('hiddenEvents', { areListed: listsHiddenEvents }).catch(logError);
     }
     const until = getNeededTime(state);
@@ -32,16 +32,16 @@ export function computeOnDemand(player: Player, store: Store): Player {
   const unsubscribe = store.subscribe(sendRequests);
   return {
     open(input, options, listener) {
-      const opensWithLanes = showsLanes(store.getState());
-      listsHiddenEvents = opensWithLanes;
+      const opensWithAllEvents = needsAllEvents(store.getState());
+      listsHiddenEvents = opensWithAllEvents;
       return player.open(
         input,
-        { ...options, computesOnDemand: true, omitsHiddenEvents: !opensWithLanes },
+        { ...options, computesOnDemand: true, omitsHiddenEvents: !opensWithAllEvents },
         {
           ...listener,
           onRestarted(frame) {
             // The new worker has opened the run with the same options.
-            listsHiddenEvents = opensWithLanes;
+            listsHiddenEvents = opensWithAllEvents;
             requested = null;
             listener.onRestarted(frame);
           },
@@ -59,19 +59,16 @@ export function computeOnDemand(player: Player, store: Store): Player {
   };
 }
 
-/**
- * Whether the timeline's event lanes or the bookmarks and breakpoints panel are open. They draw and
- * search every event of the run and its other branches.
- */
-function showsLanes({ view }: State): boolean {
-  return view.lanesOpen || view.marksOpen;
+/** The bookmarks and breakpoints panel searches every event of the run. */
+function needsAllEvents({ view }: State): boolean {
+  return view.marksOpen;
 }
 
 /** Playback without a stop needs the whole run, because it hurries through gaps between events. */
 function getNeededTime(state: State): number {
   const { playback, instant } = state;
   if (playback.state === 'loading' || playback.state === 'broken') return 0;
-  if (showsLanes(state)) return instant.end.at;
+  if (needsAllEvents(state)) return instant.end.at;
   const limit = getComparisonLimit(state.comparison, instant.at);
   if (playback.state === 'playing' && limit !== null) return limit;
   // The query for captions has the run computed as far as they are played.

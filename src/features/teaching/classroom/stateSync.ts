@@ -33,7 +33,6 @@ export const SYNCED_VIEW_KEYS = [
   'dock',
   'compress',
   'timelineOpen',
-  'lanesOpen',
   'pace',
   'votesOpen',
   'talk',

@@ -21,7 +21,7 @@ const NO_ROWS: readonly FactGroup[] = [];
 
 export default function Activity() {
   const { store, labRules } = useOrrery();
-  const { lang, lanesOpen, marksOpen } = useOrreryState(({ view }) => view);
+  const { lang, marksOpen } = useOrreryState(({ view }) => view);
   const breakpoints = useOrreryState(({ marks }) => marks.breakpoints.length);
   const hasObjects = useOrreryState(({ run }) => Boolean(run?.input.scenario.cluster.kube));
   const texts = timelineTexts[lang];
@@ -48,9 +48,6 @@ export default function Activity() {
         {labRules === undefined && (
           <>
             {renderToggle(texts.routine, hasRoutine, () => setHasRoutine(!hasRoutine))}
-            {renderToggle(texts.lanes, lanesOpen, () =>
-              changeView(store, { lanesOpen: !lanesOpen }),
-            )}
             {renderToggle(texts.bookmarks(breakpoints), marksOpen, () =>
               changeView(store, { marksOpen: !marksOpen }),
             )}

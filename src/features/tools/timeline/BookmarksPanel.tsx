@@ -6,15 +6,15 @@ import type { BreakHit, BreakSpec } from '../../../player/breakpoints';
 import {
   labelBookmarkAt,
   removeBookmarkAt,
-  searchEvents,
   toggleBookmarkAt,
 } from '../../../store/actions/timeline';
 import { getMembers } from '../../../store/selectors';
 import { changeView, getQuestionHorizon } from '../../../store/store';
 import { isSameBreak } from '../../../store/timelineMarks';
 import { formatRunTime } from '../../../worker/lessons/narration';
+import { goToEvent } from '../../session/playback/chainNavigation';
 import { bookmarkTexts, describeBreakpoint } from './bookmarkTexts';
-import { findEvents, findNextMatch } from './useTimelineOverlays';
+import { findEvents, findNextMatch } from './eventSearch';
 
 /**
  * The popover for breakpoints, bookmarks and event search. It is not modal, so the run stays
@@ -28,12 +28,10 @@ export default function BookmarksPanel() {
     const previousFocus = document.activeElement;
     box.current?.focus();
     return () => {
-      // Clear the search on close, because its rings on the timeline would be unexplained.
-      searchEvents(store, '');
       if (previousFocus instanceof HTMLElement || previousFocus instanceof SVGElement)
         previousFocus.focus();
     };
-  }, [store]);
+  }, []);
   const labels = bookmarkTexts[lang];
   return (
     <section ref={box} className="marks" role="dialog" aria-label={labels.title} tabIndex={-1}>
@@ -235,11 +233,11 @@ function BookmarkList() {
 
 const NO_MATCHES: readonly number[] = [];
 
-/** Searches event labels. Matches get a ring on the timeline. */
+/** Searches event labels. Going to a match selects it, so that Inspect shows its message. */
 function EventSearch() {
   const { store, session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
-  const search = useOrreryState(({ marks }) => marks.search);
+  const [search, setSearch] = useState('');
   const events = useOrreryState(({ run }) => run?.timeline.events);
   const horizon = useOrreryState(getQuestionHorizon);
   const currentEvent = useOrreryState(({ instant }) => instant.eventCount - 1);
@@ -247,11 +245,11 @@ function EventSearch() {
   const found = findEvents(events ?? [], search, horizon ?? Number.POSITIVE_INFINITY);
   const matches = found ?? NO_MATCHES;
   const matchIndex = matches.indexOf(currentEvent);
+  const match = matchIndex < 0 ? undefined : events?.find(({ id }) => id === currentEvent);
 
-  const setSearch = (to: string) => searchEvents(store, to);
   const jump = (direction: 1 | -1) => {
     const id = findNextMatch(matches, currentEvent, direction);
-    if (id !== null) session.pauseAndSeek({ eventCount: id + 1 });
+    if (id !== null) goToEvent(store, session, id);
   };
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
     if (event.key === 'Enter') jump(event.shiftKey ? -1 : 1);
@@ -302,7 +300,8 @@ function EventSearch() {
             ? labels.noMatches
             : matchIndex < 0
               ? labels.count(matches.length)
-              : labels.position(matchIndex + 1, matches.length))}
+              : labels.position(matchIndex + 1, matches.length))}{' '}
+        {match && <code lang="en">{match.label}</code>}
       </p>
     </div>
   );

@@ -65,10 +65,8 @@ export function Scrubber(props: ScrubberProps) {
   const passed = milestones.filter((milestone) => milestone.at <= at);
   const line = useRef<HTMLDivElement>(null);
 
-  const scrub = useScrub({
+  const scrubHandlers = useScrub({
     timeAt: (position) => Math.max(start, Math.round(scale.toPosition.invert(position / width))),
-    playheadX: x,
-    hasHandle: false,
     pickAt(position, y) {
       const hasLabels = (line.current?.offsetTop ?? 0) > LABEL_HEIGHT;
       const reach = hasLabels && y < LABEL_HEIGHT ? (scale.spacing * width) / 2 : DOT_RADIUS;
@@ -96,7 +94,7 @@ export function Scrubber(props: ScrubberProps) {
 
   const position = texts.position(formatSecondsNumber(at), formatCurrentEvent(eventCount, lang));
   return (
-    <div className="tl-scrubber" {...scrub.handlers}>
+    <div className="tl-scrubber" {...scrubHandlers}>
       <div className="tl-track" ref={line} style={{ width }}>
         <span className="tl-track-past" style={{ transform: `scaleX(${x / width})` }} />
         {computedUntil < stop && (

@@ -1,9 +1,9 @@
-/** The timeline above the bar's buttons: the lanes, the Users band, the scrubber and the clock. */
+/** The timeline above the bar's buttons: the Users band, the scrubber and the clock. */
 
 import './scrubber.css';
 import type { CSSProperties, ReactElement } from 'react';
 import { lazyComponent } from '../../../hooks/lazyModule';
-import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
+import { useOrreryState } from '../../../hooks/useOrrery';
 import { useSize } from '../../../hooks/useSize';
 import { READABLE_MS, useThrottledState } from '../../../hooks/useThrottledState';
 import { showsCharts } from '../../../store/panelSelectors';
@@ -14,7 +14,6 @@ import { formatTime } from '../../../viz/axis';
 import { RunScrubber } from './RunScrubber';
 import { formatRate, timelineTexts } from './texts';
 
-const Lanes = lazyComponent(() => import('./Lanes'));
 const RunBand = lazyComponent(() => import('../users/RunBand'));
 
 /**
@@ -34,8 +33,6 @@ export function showsUsersBand(state: State, isHeightLimited: boolean): boolean 
  * instead.
  */
 export function Timeline({ isHeightLimited }: { readonly isHeightLimited: boolean }): ReactElement {
-  const { labRules } = useOrrery();
-  const hasLanes = useOrreryState(({ view }) => view.lanesOpen || view.marksOpen);
   const hasBand = useOrreryState((state) => showsUsersBand(state, isHeightLimited));
   const [box, size] = useSize<HTMLDivElement>();
   const width = size?.width ?? 0;
@@ -44,7 +41,6 @@ export function Timeline({ isHeightLimited }: { readonly isHeightLimited: boolea
   const margins = { '--axis-left': `${left}px`, '--axis-right': `${width - right}px` };
   return (
     <div ref={box} className="tl">
-      {hasLanes && labRules === undefined && <Lanes />}
       {hasBand ? (
         <div
           className="tl-axis"

@@ -53,17 +53,6 @@ export type EventShape =
   | 'user'
   | 'role';
 
-/** One segment of the timeline's leader band: which member led which term, and when. */
-export interface LeaderBandView {
-  readonly member: string;
-  readonly term: number;
-  readonly from: number;
-  /** null = still leads at the end of the run. */
-  readonly to: number | null;
-  /** Letter of the member's side during a network partition; otherwise ''. */
-  readonly side: string;
-}
-
 /** The whole run at a glance, for the timeline. Events are ascending by id. */
 export interface TimelineView {
   readonly start: number;
@@ -74,14 +63,6 @@ export interface TimelineView {
    * landmarks are listed. Absent if the whole run is detailed.
    */
   readonly detailed?: { readonly from: Micros; readonly to: Micros };
-  /** Ascending by `from`; bands of the same lane never overlap; two leaders at once need two lanes. */
-  readonly bands: readonly LeaderBandView[];
-  /** Network partitions, drawn behind the bands. */
-  readonly cuts: readonly {
-    readonly from: number;
-    readonly to: number | null;
-    readonly sides: NetworkView['sides'];
-  }[];
 }
 
 /** The statechart of an actor at an instant, generated from the definition that runs. */

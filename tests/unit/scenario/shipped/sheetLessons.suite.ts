@@ -5,7 +5,6 @@
 
 import { expect, test } from 'vitest';
 import { findFinishedButton } from '../../../../src/features/tools/actions/branchTexts';
-import { computeLeaderStretches } from '../../../../src/features/tools/timeline/leaderBands';
 import type { History } from '../../../../src/player/history';
 import { resolveMoment } from '../../../../src/player/moments';
 import { observeWorld, toPastMessageView } from '../../../../src/sim/cluster/assembly/observer';
@@ -256,20 +255,6 @@ test('work-queue has one key for two deleted pods, and replaces both in one reco
   const after = runChallenge('work-queue');
   expect(after(0.8)).toMatch(/changes adds default\/web Work queue web Reconcile blog/);
   expect(after(2.2)).toContain('POST pods ×2 → 201');
-});
-
-test('a partition side without an etcd member is not shown as leaderless', () => {
-  const scenario = getLesson('one-binary');
-  const history = getCachedRun(scenario, 42).runs.getComplete([
-    { at: 1e6, action: { do: 'isolate', target: 'controller-manager-2' } },
-  ]);
-  history.getEventCountAt(2e6);
-  const { cuts } = history;
-  const bands = [{ member: 'e1', term: 2, from: 0, to: null, side: 'A' }];
-  expect(cuts[0]?.sides).toHaveLength(2);
-  expect(
-    computeLeaderStretches({ start: 0, end: 2e6, events: [], bands, cuts }, 2e6, 2),
-  ).toMatchObject([{ member: 'e1', side: '' }]);
 });
 
 test('every message of one-binary can be drawn, that of a static pod too', () => {

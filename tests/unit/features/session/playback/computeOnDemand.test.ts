@@ -38,11 +38,11 @@ test('Play computes to the end, so that it knows the gaps that it may hurry thro
   await expect.poll(() => getRun().isComplete, { timeout: 30_000 }).toBe(true);
 });
 
-test('the lanes get the whole run with its hidden events', async () => {
+test('the search of events gets the whole run with its hidden events', async () => {
   const { store, getRun } = await openAfterCommand();
   const hasHidden = () => getRun().timeline.events.some(({ visible }) => !visible);
   expect(hasHidden()).toBe(false);
-  changeView(store, { lanesOpen: true });
+  changeView(store, { marksOpen: true });
   await expect.poll(() => getRun().isComplete, { timeout: 30_000 }).toBe(true);
   expect(hasHidden()).toBe(true);
 });
@@ -59,7 +59,7 @@ test('a replaced worker is told again what the page needs', async () => {
     instant: { ...instant, end: { at: 9, eventCount: 0 } },
     playback: { state: 'paused' },
   });
-  changeView(store, { lanesOpen: true });
+  changeView(store, { marksOpen: true });
   const requests = [
     ['hiddenEvents', { areListed: true }],
     ['compute', { until: 9 }],

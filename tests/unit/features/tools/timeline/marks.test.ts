@@ -1,15 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { formatEventMessage } from '../../../../../src/features/tools/timeline/HoverCard';
-import {
-  findEvents,
-  findNextMatch,
-  getGhostLanes,
-  getQuestionSigns,
-} from '../../../../../src/features/tools/timeline/useTimelineOverlays';
+import { findEvents, findNextMatch } from '../../../../../src/features/tools/timeline/eventSearch';
 import { getBranchPointTime } from '../../../../../src/player/branchPoint';
-import type { LessonStep, UserAction } from '../../../../../src/scenario/format/types';
-import type { EventView, TimelineView } from '../../../../../src/sim/kube/contract/contract';
-import { type Branch, createBranches, ORIGINAL_BRANCH } from '../../../../../src/store/branches';
+import type { UserAction } from '../../../../../src/scenario/format/types';
+import type { EventView } from '../../../../../src/sim/kube/contract/contract';
+import { type Branch, ORIGINAL_BRANCH } from '../../../../../src/store/branches';
 import {
   dropBookmark,
   findBreakHitAt,
@@ -68,42 +62,6 @@ describe('other branches', () => {
     expect(getBranchPointTime(branch('B', [heal(4e6)]), branch('C', [heal(3e6)]))).toBe(3e6);
     expect(getBranchPointTime(b, b)).toBeNull();
   });
-
-  it("are labeled with the user's name for them, else with their first action", () => {
-    const userEvent = event(7, 'heal', { at: 2e6, shape: 'user', lane: 'you' });
-    const timeline: TimelineView = {
-      start: 0,
-      end: 9e6,
-      events: [userEvent],
-      bands: [],
-      cuts: [],
-    };
-    const list = [ORIGINAL_BRANCH, branch('B', [heal(2e6)]), branch('C', [heal(3e6)], 'mine')];
-    const lanes = getGhostLanes(
-      createBranches(list, 'C'),
-      { A: timeline, B: timeline },
-      'original',
-    );
-    expect(lanes.map(({ name, label, divergesAt }) => [name, label, divergesAt])).toEqual([
-      ['A', 'original', 3e6],
-      ['B', 'heal', 2e6],
-    ]);
-  });
-});
-
-describe('questions on the timeline', () => {
-  it('each have a state', () => {
-    const asks = [true, false, true, true, true].map(
-      (isAsked) => ({ ask: isAsked ? {} : null }) as unknown as LessonStep,
-    );
-    const steps = [1, 2, 3, 4, null].map((at) => ({ at, eventCount: at, facts: {}, reveal: null }));
-    const guesses = { 0: { state: 'skipped', answer: null } } as const;
-    expect(getQuestionSigns(asks, steps, guesses, 3)).toEqual([
-      { at: 1, lessonStep: 1, state: 'skipped' },
-      { at: 3, lessonStep: 3, state: 'open' },
-      { at: 4, lessonStep: 4, state: 'ahead' },
-    ]);
-  });
 });
 
 describe('bookmarks', () => {
@@ -122,31 +80,5 @@ describe('a condition', () => {
       'e3 leader, term 4',
     );
     expect(findBreakHitAt({ ...NO_MARKS, breakpointHits: hits }, 3001)).toBeNull();
-  });
-});
-
-describe('the message of an event', () => {
-  it('is shown verbatim: type, endpoints, term, index, body and reasons', () => {
-    const body = { type: 'AppResp', from: 'e5', to: 'e1', term: 4, index: 104 };
-    const notes = [{ reason: 'commit', about: 'e1', data: { from: 103, to: 104 } }];
-    expect(formatEventMessage({ event: event(150, 'e1 commit 104'), body, notes })).toEqual({
-      headline: 'AppResp · e5 → e1 · term 4 · index 104',
-      body: '{"type":"AppResp","from":"e5","to":"e1","term":4,"index":104}',
-      reasons: ['commit e1 {"from":103,"to":104}'],
-    });
-  });
-
-  it('shows the inner message of a dropped message', () => {
-    const message = { type: 'Heartbeat', from: 'e1', to: 'e4', term: 4, commit: 104 };
-    const body = { type: 'dropped', reason: 'cut', message };
-    const { headline } = formatEventMessage({ event: event(260, 'MsgHeartbeat'), body, notes: [] });
-    expect(headline).toBe('dropped Heartbeat · e1 → e4 · term 4 · commit 104 · reason cut');
-  });
-
-  it('takes the endpoints from the event when the body has none', () => {
-    const request = event(1, 'put', { entities: ['etcd/e1', 'client/c1'] });
-    expect(
-      formatEventMessage({ event: request, body: { type: 'Request' }, notes: [] }).headline,
-    ).toBe('Request · client/c1 → etcd/e1');
   });
 });

@@ -2,26 +2,14 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import { createStore } from 'zustand/vanilla';
 import { StageBar } from '../../../../../src/features/stage/StageBar';
-import { Plot, type PlotProps } from '../../../../../src/features/tools/timeline/Plot';
 import { Scrubber, type ScrubberProps } from '../../../../../src/features/tools/timeline/Scrubber';
-import { formatDuration, timelineTexts } from '../../../../../src/features/tools/timeline/texts';
+import { formatSkipped, timelineTexts } from '../../../../../src/features/tools/timeline/texts';
 import { type Orrery, OrreryContext } from '../../../../../src/hooks/useOrrery';
 import { createOrreryStore, type State } from '../../../../../src/store/store';
 import type { View } from '../../../../../src/store/view';
 import { formatTime } from '../../../../../src/viz/axis';
-import { createMinorityTimeline } from './fixtures';
 
 const noop = () => undefined;
-const renderLanes = (more: Partial<PlotProps> = {}) =>
-  renderToStaticMarkup(
-    <Plot
-      {...{ at: 0, lanes: ['you', 'client', 'raft'], compress: true, selection: null }}
-      {...{ onSeek: noop, onScrub: noop, onSelect: noop, onClose: noop }}
-      timeline={createMinorityTimeline()}
-      lang="en"
-      {...more}
-    />,
-  );
 
 interface BarState extends Partial<View> {
   readonly eventCount?: number;
@@ -101,19 +89,14 @@ describe('the timeline on the page', () => {
   });
 
   it('hides what follows an open question', () => {
-    expect(renderLanes({ hiddenFrom: 4_106_000 })).toContain('Not shown until you answer');
     const html = renderScrubber({ stop: 4_106_000, hidesFuture: true });
     expect(html).toContain('Not shown until you answer');
     expect(html).toContain('aria-valuemax="4106000"');
   });
 
   it('says which part of the run is still being computed', () => {
-    const renderComputing = (more: Partial<PlotProps>) =>
-      renderLanes({ computedUntil: 4e6, ...more });
-    expect(renderComputing({})).toContain('Still being computed');
-    expect(renderComputing({ lang: 'ko' })).toContain('계산하는 중');
+    expect(renderScrubber({ computedUntil: 4e6, lang: 'ko' })).toContain('계산하는 중');
     expect(renderScrubber({ computedUntil: 4e6 })).toContain('Still being computed');
-    expect(renderLanes()).not.toContain('computed');
     expect(renderScrubber()).not.toContain('computing');
   });
 
@@ -133,10 +116,8 @@ describe('timeline texts', () => {
     expect(Object.keys(timelineTexts.ko).sort()).toEqual(Object.keys(timelineTexts.en).sort());
   });
 
-  it('keep units and group thousands', () => {
+  it('keep their units', () => {
+    expect([2e6, 300e6, 50_400e6].map(formatSkipped).join()).toMatch(/^2.0\ss,5.0\smin,14.0\sh$/);
     expect(formatTime(4_106_999)).toBe('4.106\u00a0s');
-    expect(formatDuration(1_088_000)).toBe('1\u202f088\u00a0ms');
-    expect(formatDuration(606_000)).toBe('606\u00a0ms');
-    expect(formatDuration(12_340_000)).toBe('12.3\u00a0s');
   });
 });
