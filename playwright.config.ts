@@ -27,9 +27,10 @@ export default defineConfig({
   testDir: 'tests/e2e',
   // Tests in one file mostly open the same run, which their shared page has already computed.
   fullyParallel: false,
-  workers: '100%',
+  // A test often waits for motion or for its next poll, and another can then use its core.
+  workers: '150%',
   // The timeouts only end a test that hangs, so they are long enough for a busy machine.
-  timeout: 180_000,
+  timeout: 300_000,
   expect: { timeout: 60_000 },
   forbidOnly: true,
   // A test that passes only on retry is a bug.
@@ -59,7 +60,7 @@ export default defineConfig({
     },
   },
   webServer: {
-    command: `npx vite preview --configLoader runner --host 127.0.0.1 --port ${port} --strictPort`,
+    command: `node node_modules/vite/bin/vite.js preview --config tests/e2e/support/previewConfig.ts --configLoader runner --host 127.0.0.1 --port ${port} --strictPort`,
     url: `http://127.0.0.1:${port}`,
     // A server that is already running may serve another build.
     reuseExistingServer: false,

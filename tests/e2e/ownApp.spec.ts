@@ -213,9 +213,7 @@ test('a call that a Secret names fails the users, until it is made optional', as
   const stage = page.locator('#stage');
   await stage.locator('[data-handle^="choose/"][data-handle$="/db"]').click();
   await stage.locator('[data-handle="decrease/db"]').click();
-  await expect(page.locator('body')).toContainText('web cannot reach db, which has no ready pod', {
-    timeout: 30_000,
-  });
+  await expect(page.locator('body')).toContainText('web cannot reach db, which has no ready pod');
   await expect(stage.getByLabel('web calls db, which fails')).toBeVisible();
 
   await page.getByRole('button', { name: 'Calls (1)' }).click();

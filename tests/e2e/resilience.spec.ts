@@ -101,6 +101,8 @@ test(
     // The page prefetches every built file while idle, including those of its workers.
     await expect.poll(() => [...missing], { timeout: 90_000 }).toEqual([]);
     await context.setOffline(true);
+    // A route turns the HTTP cache off, which could otherwise stand in for the network.
+    await context.route('**/assets/*', (route) => route.abort());
     await page.keyboard.press('Escape');
     await page.keyboard.press('e');
     await expect(page.locator('.run-page')).toBeVisible();

@@ -10,6 +10,7 @@ import {
   type Page,
 } from '@playwright/test';
 import type Axe from 'axe-core';
+import { limitFrameRate } from './frameRate';
 import { plainTest } from './plainTest';
 
 interface PageFixtures {
@@ -128,6 +129,7 @@ class WarmPage {
       serviceWorkers: 'block',
     });
     await enableSaveData(context);
+    await limitFrameRate(context);
     const page = await context.newPage();
     this.pages.set(purpose, page);
     return page;
@@ -229,6 +231,14 @@ export async function openAsNewVisitor(page: Page, url: string): Promise<void> {
   await waitUntilReady(page);
 }
 
+/**
+ * Fills the storage of a shared page before it opens a link. Preferences and the progress in
+ * lessons are read only when a page loads, so they need `cold`.
+ */
+export async function seedStorage(page: Page, entries: Record<string, unknown>): Promise<void> {
+  await page.evaluate((stored) => void Object.assign(localStorage, stored), entries);
+}
+
 /** The page notices the change on its next frame. A lesson opened before that would animate. */
 export async function reduceMotion(page: Page): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -308,6 +318,10 @@ export async function expectAccessible(page: Page): Promise<void> {
       const found = await axe.run({
         runOnly: { type: 'tag', values },
         resultTypes: ['violations'],
+        reporter: 'no-passes',
+        selectors: false,
+        // Only rules for audio and experimental rules read what axe would preload.
+        preload: false,
       });
       observer.disconnect();
       if (!hasChanged || attempt === 3) return found.violations;
