@@ -4,20 +4,29 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { CORE_CHAPTERS, listCoreLessons } from '../../src/features/session/catalog/lessonPath';
 import { formatLink, type Link, parseLink } from '../../src/protocols/link/link';
-import { parseScenario } from '../../src/scenario/read/yaml';
-import { packActions } from '../../src/scenario/saved-work/packBranches';
 import { COMPONENT_PICTURES } from '../../src/store/panelSelectors';
 import { nightlyUnless } from '../support/nightly';
 import { waitForExperiment } from './support/experiment';
+import { speedUpMotion } from './support/fastClock';
 import { findPageProblems } from './support/pageShapes';
-import { expect, expectAccessible, open, reduceMotion, snapshot, test } from './support/test';
+import {
+  expect,
+  expectAccessible,
+  loadNodeModel,
+  open,
+  reduceMotion,
+  snapshot,
+  test,
+} from './support/test';
 
 const getSentence = (page: Page) => page.locator('[data-difference]');
 const getRing = (page: Page, side: string) => page.locator(`[data-compared="${side}"] [data-ring]`);
 const crash = (target: string) => ({ do: 'crash', target, signal: 'KILL' }) as const;
 
-function readScenario(id: string) {
-  const parsed = parseScenario(readFileSync(`public/scenarios/${id}.yaml`, 'utf8'));
+const readSource = (id: string) => readFileSync(`public/scenarios/${id}.yaml`, 'utf8');
+
+async function readScenario(id: string) {
+  const parsed = (await loadNodeModel()).parseScenario(readSource(id));
   if (!('scenario' in parsed)) throw new Error(`${id} is valid`);
   return parsed.scenario;
 }
@@ -28,6 +37,7 @@ const linkToStep = (id: string, stepId: string) =>
 test('appears after an action, plays to the ringed consequence, and is kept by its link', async ({
   reloading: page,
 }) => {
+  await speedUpMotion(page);
   await open(page, '#/s/try-election?lang=en');
   const button = page.getByRole('button', { name: 'Compare' });
   await expect(button).toHaveCount(0);
@@ -71,7 +81,7 @@ test('answers a what-if by keyboard and clicker, in turns on a narrow screen', a
 
 test('shows two tries of an experiment, and leads back to them', async ({ page }) => {
   await reduceMotion(page);
-  const { id } = readScenario('taints').lesson.find(({ experiment }) => experiment);
+  const { id } = (await readScenario('taints')).lesson.find(({ experiment }) => experiment);
   await open(page, await linkToStep('taints', id));
   await waitForExperiment(page, 'set');
   for (const tries of [1, 2]) {
@@ -100,7 +110,10 @@ test('a what-if counts no problems during its lesson’s pause of the scheduler'
   await expect(page.locator('.problem-count')).toHaveCount(1);
 });
 
-test('opens with a scenario that has a branch of its own, also in a frame', async ({ page }) => {
+test('opens with a scenario that has a branch of its own, also in a frame', async ({
+  page: shared,
+  cold,
+}) => {
   const document = {
     apiVersion: 'orrery/v1',
     kind: 'Scenario',
@@ -110,7 +123,10 @@ test('opens with a scenario that has a branch of its own, also in a frame', asyn
     branches: [{ label: 'with a stop', actions: [{ do: 'crash', at: '3s', target: 'leader' }] }],
   };
   const link = await formatLink({ route: { kind: 'custom', document }, view: { lang: 'en' } });
-  for (const hash of [link, `?mode=embed${link}`]) {
+  for (const [page, hash] of [
+    [shared, link],
+    [cold, `?mode=embed${link}`],
+  ] as const) {
     await open(page, hash);
     await expect(page.locator('[data-compared="own"] h2')).toHaveText('Branch A The original run');
     await expect(page.locator('[data-compared="other"] h2')).toHaveText('Branch B with a stop');
@@ -129,7 +145,9 @@ const SCREENS = [
 async function openPicture(page: Page, id: string, panel?: string): Promise<Link> {
   const route = { kind: 'scenario', id } as const;
   if (id === HOME) return { route, view: { t: 25e6, ...(panel && { panels: [panel] }) } };
-  const step = readScenario(id).lesson.findLast(({ experiment, ask }) => !experiment && !ask);
+  const step = (await readScenario(id)).lesson.findLast(
+    ({ experiment, ask }) => !experiment && !ask,
+  );
   await open(page, await linkToStep(id, step.id));
   await page.keyboard.press('`');
   await expect(page).toHaveURL(/whatif=/);
@@ -137,18 +155,22 @@ async function openPicture(page: Page, id: string, panel?: string): Promise<Link
 }
 
 /** Switches a node or a member off at the link's moment, and compares. */
-function linkToComparison({ route, view }: Link, settings: Link['view']) {
-  const cluster = route.id === HOME ? null : readScenario(route.id).cluster;
+async function linkToComparison({ route, view }: Link, settings: Link['view']) {
+  const cluster = route.id === HOME ? null : (await readScenario(route.id)).cluster;
   const node = cluster === null ? 'node-a' : cluster.kube?.kubelets[0]?.name;
   const action = crash(cluster?.lab ? 'n1' : (node ?? 'leader'));
   const { k, fingerprint, checksums, ...kept } = view;
   const t = view.t + 1;
+  const { packActions } = await loadNodeModel();
   const actions = packActions([{ at: t, action, isTouch: true }]);
   return formatLink({ route, view: { ...kept, ...settings, t, actions, beside: 'without' } });
 }
 
 const FIGURES = new Map(
-  CORE_CHAPTERS.flatMap(listCoreLessons).map((id) => [readScenario(id).figure, id]),
+  CORE_CHAPTERS.flatMap(listCoreLessons).map((id) => [
+    /^figure: (.+)/m.exec(readSource(id))?.[1],
+    id,
+  ]),
 );
 const PICTURES = [
   { name: 'the map', id: HOME },
@@ -162,6 +184,7 @@ for (const { name, id, panels } of PICTURES)
     nightlyUnless(['the map', 'scheduler', 'the figure ring'].includes(name)),
     async ({ page }) => {
       await reduceMotion(page);
+      await speedUpMotion(page);
       const link = await openPicture(page, id, panels);
       for (const { name: screen, theme, lang, ...size } of SCREENS) {
         await page.setViewportSize(size);

@@ -7,7 +7,7 @@ import type { Page } from '@playwright/test';
 import { listKeyPaths, RECORDED_DIR, readRecorded, readRecordedText } from '../compat/recorded';
 import { NIGHTLY, nightlyUnless } from '../support/nightly';
 import { plainTest } from './support/plainTest';
-import { expect, open, test } from './support/test';
+import { expect, open, seedStorage, test } from './support/test';
 
 type Fields = Record<string, unknown>;
 
@@ -124,10 +124,11 @@ test('an attempt of engine 12 deletes its generated pod', async ({ page }) => {
   await expect(page.locator('body')).toContainText(DELETED_POD);
 });
 
-test('lab work that engine 12 stored deletes its generated pod', async ({ cold: page }) => {
-  await page.addInitScript((stored) => {
-    if (localStorage.length === 0) Object.assign(localStorage, stored);
-  }, readRecorded<{ localStorage: Fields }>('engine-12/storage.json').localStorage);
+test('lab work that engine 12 stored deletes its generated pod', async ({ reloading: page }) => {
+  await seedStorage(
+    page,
+    readRecorded<{ localStorage: Fields }>('engine-12/storage.json').localStorage,
+  );
   await open(page, '#/lab/dedicated-node');
   await page.locator('[data-command]').first().waitFor();
   await expect(page.locator('body')).toContainText(DELETED_POD);
@@ -278,7 +279,9 @@ test(
   },
 );
 
-test('saved work stays on its revision until the student leaves it', async ({ cold: page }) => {
+test('saved work stays on its revision until the student leaves it', async ({
+  reloading: page,
+}) => {
   const actions = [[12e6, 'kubectl', { command: 'echo old{1,2}' }]];
   const work = {
     lab: 'affinity',
@@ -291,9 +294,7 @@ test('saved work stays on its revision until the student leaves it', async ({ co
     hasGivenUp: false,
     savedAt: 1,
   };
-  await page.addInitScript((text) => {
-    localStorage['orrery.labs work affinity 1'] ??= text;
-  }, JSON.stringify(work));
+  await seedStorage(page, { 'orrery.labs work affinity 1': JSON.stringify(work) });
   await open(page, '#/lab/affinity');
   await page.locator('[data-console="ready"]').waitFor();
   await page.getByLabel('Command line').fill('echo new{1,2}');

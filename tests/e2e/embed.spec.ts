@@ -267,24 +267,26 @@ plainTest(
   },
 );
 
-plainTest(
-  "Share's frame names its edition, whose steps count from 1",
-  async ({ page, baseURL }) => {
-    await open(page, '#/s/taints?lang=en');
-    await page.getByRole('button', { name: 'Share' }).click();
-    await page.getByRole('button', { name: 'Embed' }).click();
-    const address = page.getByLabel('For a site that asks for an address');
-    await expect(address).toHaveValue(/#\/s\/taints\?ed=[0-9a-f]{8}/);
-    const { hash } = new URL(await address.inputValue());
-    await openHostPage(page, `${baseURL}/?mode=embed&origin=${secondOrigin}${hash}`);
-    await expectMessage(page, { type: 'ready', step: 1, steps: 7 });
-    await send(page, { type: 'seek', step: 2 });
-    await expectMessage(page, { type: 'step', step: 2, stepId: 'new-pod-avoids-node' });
-    await send(page, { type: 'seek', step: 'pods-stay', id: 'removed' });
-    await expectMessage(page, { type: 'error', id: 'removed', remedy: 'write 1 to 7' });
-    await expect.poll(() => page.frames()[1]?.url()).toMatch(/&s=new-pod-avoids-node&ed=/);
-  },
-);
+test("Share's frame names its edition, whose steps count from 1", async ({
+  page: author,
+  context,
+  baseURL,
+}) => {
+  await open(author, '#/s/taints?lang=en');
+  await author.getByRole('button', { name: 'Share' }).click();
+  await author.getByRole('button', { name: 'Embed' }).click();
+  const address = author.getByLabel('For a site that asks for an address');
+  await expect(address).toHaveValue(/#\/s\/taints\?ed=[0-9a-f]{8}/);
+  const { hash } = new URL(await address.inputValue());
+  const page = await context.newPage();
+  await openHostPage(page, `${baseURL}/?mode=embed&origin=${secondOrigin}${hash}`);
+  await expectMessage(page, { type: 'ready', step: 1, steps: 7 });
+  await send(page, { type: 'seek', step: 2 });
+  await expectMessage(page, { type: 'step', step: 2, stepId: 'new-pod-avoids-node' });
+  await send(page, { type: 'seek', step: 'pods-stay', id: 'removed' });
+  await expectMessage(page, { type: 'error', id: 'removed', remedy: 'write 1 to 7' });
+  await expect.poll(() => page.frames()[1]?.url()).toMatch(/&s=new-pod-avoids-node&ed=/);
+});
 
 for (const [link, first, count, seeks] of [
   ['work-queue', 'key-queued', 9, [9, 1]],

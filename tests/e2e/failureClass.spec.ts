@@ -55,7 +55,7 @@ test('a phone votes on a cell of a talk, and the clicker plays its answer', asyn
 });
 
 test('a column tells its outage and its recovery once, and takes two presses for an answer', async ({
-  cold: page,
+  page,
 }) => {
   await open(page, '#/talk?lang=en');
   await page.locator('.table-picker summary').click();

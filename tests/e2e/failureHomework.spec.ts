@@ -7,7 +7,7 @@ const REASON = 'stays Pending';
 
 const getButton = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
-test('a cell is homework, and the instructor sees its wrong answer', async ({ cold: page }) => {
+test('a cell is homework, and the instructor sees its wrong answer', async ({ page }) => {
   await open(page, '#/assign?lang=en');
   await page.locator('.table-picker summary').click();
   await page.locator('[data-cell="scheduler/new-pod"]').click();

@@ -36,7 +36,7 @@ test("a link to a user's own app shows its nodes, its pods and both actions", as
   await expect.poll(readApp).toEqual(expected['page: that own app']);
 });
 
-test('a link to a comparison has the run without its action beside it', async ({ cold: page }) => {
+test('a link to a comparison has the run without its action beside it', async ({ page }) => {
   const { link } = links.comparison;
   await page.emulateMedia({ reducedMotion: 'reduce' });
   // The quick build has no preview page for this scenario, and the fragment holds the whole run.

@@ -1,7 +1,7 @@
 /** Links and progress that release 1.7.0 wrote, whole and damaged. */
 
 import { readRecorded, readRecordedText } from '../compat/recorded';
-import { expect, open, test } from './support/test';
+import { expect, open, openAsNewVisitor, seedStorage, test } from './support/test';
 
 const PROGRESS_KEY = 'orrery.played/first-hour';
 const stored = readRecorded<{ localStorage: Record<string, string> }>('engine-21/storage.json');
@@ -10,26 +10,17 @@ const { link: level, work } = JSON.parse(progress);
 const links = readRecorded<{ name: string; link: string }[]>('engine-21/links.json');
 const findLink = (name: string) => links.find((it) => it.name === name)?.link ?? '';
 
-test('the first hour, a slide and a lesson open with their work', async ({ cold: page }) => {
+test('the first hour, a slide and a lesson open with their work', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.addInitScript(
-    ([key = '', value = '']) => {
-      // A blank page has no storage.
-      if (location.protocol !== 'about:' && localStorage.getItem(key) === null)
-        localStorage.setItem(key, value);
-    },
-    [PROGRESS_KEY, progress],
-  );
+  await seedStorage(page, { [PROGRESS_KEY]: progress });
   await open(page, '#/talk/first-hour');
   await expect(page.locator('.level')).toHaveAttribute('data-moves', '2');
-  await page.goto('about:blank');
-  await open(page, work['slide raft']);
+  await openAsNewVisitor(page, `/${work['slide raft']}`);
   await expect(page.locator('[data-slide-step="statechart"]')).toHaveAttribute(
     'data-phase',
     'done',
   );
-  await page.goto('about:blank');
-  await open(page, findLink('lesson'));
+  await openAsNewVisitor(page, `/${findLink('lesson')}`);
   await expect
     .poll(() => page.evaluate(() => window.orrery?.snapshot()))
     .toMatchObject({
@@ -39,7 +30,7 @@ test('the first hour, a slide and a lesson open with their work', async ({ cold:
     });
 });
 
-test('a cut link says what it lost', async ({ cold: page }) => {
+test('a cut link says what it lost', async ({ page }) => {
   const talk = readRecordedText('engine-20/talk.txt').replace(/^[^#]*/, '');
   for (const [link, message] of [
     [findLink('election').split('&a=')[0], 'any actions that it had are missing'],

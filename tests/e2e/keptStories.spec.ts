@@ -63,7 +63,7 @@ test('a story opens the other four components at their times', async ({ page }) 
   expect(await readPosition(page)).toEqual(expected['page: opened components']);
 });
 
-test('a talk keeps its story', async ({ cold: page }) => {
+test('a talk keeps its story', async ({ page }) => {
   await openStill(page, `${readRecordedText('engine-22/talk.txt').trim()}/play`);
   await expect(page.locator('.story-words')).toContainText(TITLE);
   await seek(page, 22e6);

@@ -1,3 +1,4 @@
+import { speedUpMotion } from './support/fastClock';
 import { expect, expectAccessible, open, test } from './support/test';
 import { showLastStep } from './support/workspace';
 
@@ -54,6 +55,7 @@ test("a command's steps stay on the map, and a disc opens its component", async 
 });
 
 test('three quick presses of + add three pods', async ({ page }) => {
+  await speedUpMotion(page);
   await open(page, '#/s/try-cluster?rate=5');
   const map = page.locator('.map-layers');
   await map.locator('[data-handle="increase/shop"]').click({ clickCount: 3 });

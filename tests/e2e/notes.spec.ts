@@ -1,7 +1,8 @@
 /** The notes: their figures, addresses, static copy and printing. */
 
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { NIGHTLY } from '../support/nightly';
+import { speedUpMotion } from './support/fastClock';
 import {
   expect,
   expectAccessible,
@@ -15,11 +16,20 @@ import { expectBriefText } from './support/watchers';
 
 async function openNotes(page: Page, path: string): Promise<void> {
   await reduceMotion(page);
+  await speedUpMotion(page);
   await open(page, `#/notes${path}`);
-  await expect(page.locator('#load-balancers .notes-still > *')).toBeAttached();
+  await page.locator('#load-balancers .notes-still > *').waitFor({ state: 'attached' });
   await expect(page.locator('.notes-still:empty, .notes-controls:empty')).toHaveCount(0);
 }
 
+/** Each miss of an assertion describes the whole page, which takes long here. A wait does not. */
+async function expectText(part: Locator, text: string): Promise<void> {
+  await part.filter({ hasText: text }).waitFor({ state: 'attached' });
+  await expect(part).toContainText(text);
+}
+
+const waitForFigure = (page: Page, section: string, status: string) =>
+  page.locator(`${section} .notes-live[data-status="${status}"]`).waitFor();
 const getOutcome = (page: Page, id: string) => page.locator(`#${id} .notes-outcome`);
 const getChoice = (page: Page, id: string, name: string) =>
   page.locator(`#${id} [data-handle="control/${name}"]`);
@@ -50,17 +60,17 @@ test('Show me sets the figure, and only the figure in use runs', SMOKE, async ({
   const positions = await listTextPositions(page);
 
   await page.locator('#pacelc').getByRole('button', { name: 'Show me' }).last().click();
-  await expect(getOutcome(page, 'pacelc')).toContainText('No. It is the same system');
-  await expect(page.locator('#pacelc .notes-live')).toContainText('n3 waited');
+  await expectText(getOutcome(page, 'pacelc'), 'No. It is the same system');
+  await expectText(page.locator('#pacelc .notes-live'), 'n3 waited');
   await expect(getChoice(page, 'pacelc', 'read/0')).toHaveAttribute('aria-pressed', 'true');
   expect(await listTextPositions(page)).toEqual(positions);
 
   await getChoice(page, 'pacelc', 'read/1').press('Enter');
-  await expect(page.locator('#pacelc .notes-live')).toContainText('no read waited');
+  await expectText(page.locator('#pacelc .notes-live'), 'no read waited');
   await expect(getChoice(page, 'pacelc', 'read/1')).toBeFocused();
 
   await page.getByRole('button', { name: 'Play: Two kinds of read' }).click();
-  await expect(page.locator('#reads .notes-live')).toContainText('81 ms');
+  await expectText(page.locator('#reads .notes-live'), '81 ms');
   await expect(page.locator('.notes-live')).toHaveCount(1);
   expect(await listTextPositions(page)).toEqual(positions);
 });
@@ -76,10 +86,8 @@ test('the map comes alive at a press, brings a pod back, and comes to rest', asy
   await pods.first().click();
   await expect(page.locator('.notes-map')).toHaveAttribute('data-replaced', 'true');
   await expect(page.locator(`[data-handle="${deleted}"]`)).toHaveCount(0);
-  await expect(pods).toHaveCount(3, { timeout: 40_000 });
-  await expect(page.locator('.notes-map .notes-live')).toHaveAttribute('data-status', 'paused', {
-    timeout: 40_000,
-  });
+  await expect(pods).toHaveCount(3);
+  await waitForFigure(page, '.notes-map', 'paused');
   await expect(page.locator('.notes-map .step-caption')).not.toBeEmpty();
   expect(await listTextPositions(page)).toEqual(positions);
 
@@ -97,18 +105,18 @@ test('Show me compares two runs, to their ends and without their goals', async (
   const positions = await listTextPositions(page);
   await page.locator('#network-topology').getByRole('button', { name: 'Show me' }).click();
   const live = page.locator('#network-topology .notes-live');
-  await expect(live).toHaveAttribute('data-status', 'judged', { timeout: 20_000 });
+  await waitForFigure(page, '#network-topology', 'judged');
   await expect(live.locator('.compare-side')).toContainText([
     /^region .*: region.*4\sms/,
     /^zone .*: zone.*1\sms/,
   ]);
   await expect(live).not.toContainText('Target');
-  await expect(getOutcome(page, 'network-topology')).toContainText('favors none');
+  await expectText(getOutcome(page, 'network-topology'), 'favors none');
   expect(await listTextPositions(page)).toEqual(positions);
 
   await getChoice(page, 'network-topology', 'key/2').click();
-  await expect(getOutcome(page, 'network-topology')).toContainText('zone has room');
-  await expect(live).toContainText('Round trip');
+  await expectText(getOutcome(page, 'network-topology'), 'zone has room');
+  await expectText(live, 'Round trip');
   await expect(live).not.toContainText('Target');
 });
 
@@ -116,10 +124,13 @@ test('a figure shows the notes’ own captions, at rest and for another value', 
   await openNotes(page, '/filtering?lang=en');
   await expect(page.locator('#filtering .notes-caption')).toContainText('has CPUs to spare');
   await getChoice(page, 'filtering', 'resource/3').click();
-  await expect(getOutcome(page, 'filtering')).toContainText('It is feasible');
+  await expectText(getOutcome(page, 'filtering'), 'It is feasible');
 });
 
-test('Share frees one control of an experiment, also after a reload', async ({ page }) => {
+test('Share frees one control of an experiment, also after a reload', async ({
+  page,
+  cold: frame,
+}) => {
   await reduceMotion(page);
   const setting = 'read.serializable,leader.seoul,follower.frankfurt';
   await open(page, `#/s/pacelc-else?s=fast-and-fresh&set=${setting},set&lang=en`);
@@ -135,9 +146,10 @@ test('Share frees one control of an experiment, also after a reload', async ({ p
   await expect(page.locator('.experiment-goals, .setting-table')).toHaveCount(0);
   await page.locator('[data-handle="control/read/0"]').click();
   await expect(page).toHaveURL(/read.linearizable,leader.seoul,follower.frankfurt,run&vary=read/);
-  await openAsNewVisitor(page, page.url().replace('#', '?mode=embed#'));
-  await expect(page.locator('#narration')).toContainText('waits even longer');
-  await expect(page.locator('[data-handle^="control/"]')).toHaveCount(2);
+  await frame.emulateMedia({ reducedMotion: 'reduce' });
+  await open(frame, `?mode=embed${new URL(page.url()).hash}`);
+  await expect(frame.locator('#narration')).toContainText('waits even longer');
+  await expect(frame.locator('[data-handle^="control/"]')).toHaveCount(2);
 });
 
 test('a shared figure opens with its setting, and a damaged link says so', async ({ page }) => {
@@ -153,7 +165,7 @@ test('a shared figure opens with its setting, and a damaged link says so', async
   expect(link).toContain('#/notes/pacelc?');
 
   await openAsNewVisitor(page, link);
-  await expect(getOutcome(page, 'pacelc')).toContainText('81 ms');
+  await expectText(getOutcome(page, 'pacelc'), '81 ms');
   await expect(getChoice(page, 'pacelc', 'read/0')).toHaveAttribute('aria-pressed', 'true');
 
   await open(page, '#/notes/pacelc?set=read.linearizable,leader.fr&lang=en');
@@ -194,7 +206,7 @@ test.describe('on a phone', () => {
     await page.locator('.notes-contents').getByRole('link', { name: 'PACELC' }).tap();
     await expect(page.locator('#pacelc h3')).toBeInViewport();
     await page.locator('#pacelc .notes-still').tap();
-    await expect(getOutcome(page, 'pacelc')).toContainText('stale price');
+    await expectText(getOutcome(page, 'pacelc'), 'stale price');
     const browser = await page.context().newCDPSession(page);
     for (const part of ['#pacelc .notes-live', '#pacelc .control-rows', '#raft .notes-still']) {
       const before = await page.locator(part).evaluate((element) => {
@@ -231,7 +243,7 @@ test.describe('on a phone', () => {
       /^subtract/,
     );
     // At rest, only the three members show the price, and no message in flight.
-    await expect(page.locator('#pacelc .notes-live')).toHaveAttribute('data-status', 'judged');
+    await waitForFigure(page, '#pacelc', 'judged');
     await expect(page.locator('#pacelc .notes-live text', { hasText: 'price=11' })).toHaveCount(3);
   });
 });
@@ -242,7 +254,7 @@ for (const [theme, options] of [
 ] as const)
   test(`the notes are accessible in the ${theme} theme`, options, async ({ page }) => {
     await openNotes(page, `/raft?set=timeout.2000,extra.random,run&lang=en&theme=${theme}`);
-    await expect(page.locator('.notes-live[data-status="judged"] svg')).toBeVisible();
+    await page.locator('.notes-live[data-status="judged"] svg').waitFor();
     await expectAccessible(page);
   });
 
@@ -280,7 +292,7 @@ test('Run uses the setting that the reader has chosen', async ({ page }) => {
   const section = page.locator('#checks');
   await section.locator('[data-handle="control/quota/2"]').click();
   await section.getByRole('button', { name: /^Run\W*Leaves the notes$/ }).click();
-  await expect(page.locator('.tty')).toContainText('limited: pods=3');
+  await expectText(page.locator('.tty'), 'limited: pods=3');
 });
 
 test('Run opens the terminal on the figure’s cluster, and one press leads back', async ({

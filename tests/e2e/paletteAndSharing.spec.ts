@@ -4,11 +4,10 @@
  */
 
 import { readFileSync } from 'node:fs';
-import type { Browser, Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { ENGINE } from '../../src/protocols/link/link';
 import { nightlyUnless } from '../support/nightly';
 import {
-  enableSaveData,
   expect,
   expectAccessible,
   getFingerprint,
@@ -30,7 +29,7 @@ const option = (page: Page, id: string) => page.locator(`[data-entry="${id}"]`);
 async function runPaletteEntry(page: Page, query: string, id: string): Promise<void> {
   await page.keyboard.press('Control+k');
   await expect(field(page)).toBeFocused();
-  await page.keyboard.type(query);
+  await field(page).fill(query);
   await expect(option(page, id)).toBeVisible();
   while ((await option(page, id).getAttribute('aria-selected')) !== 'true')
     await page.keyboard.press('ArrowDown');
@@ -57,15 +56,6 @@ async function copyLink(page: Page): Promise<string> {
   await page.keyboard.press('Escape');
   await expect(page.getByRole('dialog')).toHaveCount(0);
   return url;
-}
-
-async function openInNewContext(browser: Browser, url: string): Promise<Page> {
-  const context = await browser.newContext();
-  await enableSaveData(context);
-  const page = await context.newPage();
-  await page.goto(url);
-  await waitUntilReady(page);
-  return page;
 }
 
 test.describe('the palette', () => {
@@ -169,21 +159,20 @@ test('single keys can be switched off, and stay off after a reload', async ({
 test.describe('sharing', () => {
   test('a copied link gives the same state, branches and language elsewhere', async ({
     page,
-    browser,
+    reloading: other,
   }) => {
     await open(page, '#/s/minority-leader?t=2.92s&lang=ko');
     await runPaletteEntry(page, 'crash e3', 'action/crash/e3');
     await page.keyboard.press('ArrowRight');
     await page.evaluate(() => window.orrery?.settled());
     const url = await copyLink(page);
-    const other = await openInNewContext(browser, url);
+    await openAsNewVisitor(other, url);
     expect(await getFingerprint(other)).toBe(await getFingerprint(page));
     expect((await snapshot(other)).step).toBe((await snapshot(page)).step);
     await expect(other.locator('html')).toHaveAttribute('lang', 'ko');
     await expect(other.locator('.notice')).toHaveText([]);
     await other.keyboard.press('/');
     await expect(option(other, 'branch/A')).toBeVisible();
-    await other.context().close();
   });
 
   test("a link without the user's changes opens the unmodified run", async ({ page }) => {
@@ -212,7 +201,7 @@ test.describe('sharing', () => {
     for (const name of ['two data', 'lossy', 'asymmetric', 'flapping', 'two data', 'lossy']) {
       await page.keyboard.press('Control+k');
       await expect(field(page)).toBeFocused();
-      await page.keyboard.type(name);
+      await field(page).fill(name);
       await expect(page.locator('[cmdk-item][aria-selected="true"]')).toContainText('preset');
       await page.keyboard.press('Enter');
       await expect(page.getByRole('dialog')).toHaveCount(0);

@@ -14,7 +14,7 @@ async function getPlacement(page: Page) {
   return [branch, objects['pod/default/web']?.node];
 }
 
-test('another release runs as a branch, which a link keeps', async ({ page }) => {
+test('another release runs as a branch, which a link keeps', async ({ reloading: page }) => {
   await open(page, '#/s/releases?t=10s');
   await expect.poll(() => getPlacement(page)).toEqual(['A', 'node-a']);
 

@@ -159,7 +159,9 @@ test(
   },
 );
 
-test('an imported progress file is stored and can be exported again', async ({ page }) => {
+test('an imported progress file is stored and can be exported again', async ({
+  reloading: page,
+}) => {
   await open(page, '#/course');
   await page.locator('.header summary').click();
   await page.getByRole('button', { name: 'Export or import progress…' }).click();

@@ -64,9 +64,7 @@ for (const size of SIZES) {
     test('plays to the end', async ({ page }) => {
       await open(page, `#/s/first-election?t=0.9s&rate=100&free=1${theme}`);
       await page.keyboard.press('Space');
-      await expect
-        .poll(async () => (await snapshot(page)).at, { timeout: 30_000 })
-        .toBe((await snapshot(page)).end.at);
+      await expect.poll(async () => (await snapshot(page)).at).toBe((await snapshot(page)).end.at);
     });
   });
 }
@@ -106,7 +104,7 @@ test('dragging on the timeline scrubs', async ({ page }) => {
   await expect.poll(async () => (await snapshot(page)).at).toBeLessThan(before);
 });
 
-test('a link reproduces the same instant elsewhere', async ({ cold: page, context, baseURL }) => {
+test('a link reproduces the same instant elsewhere', async ({ reloading: page, page: other }) => {
   await open(page, '#/s/minority-leader?seed=7&free=1');
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('ArrowRight');
@@ -118,8 +116,7 @@ test('a link reproduces the same instant elsewhere', async ({ cold: page, contex
   await page.reload();
   await waitUntilReady(page);
   expect(await getFingerprint(page)).toBe(before);
-  const other = await context.newPage();
-  await open(other, page.url().slice((baseURL ?? '').length + 1));
+  await open(other, new URL(page.url()).hash);
   expect(await getFingerprint(other)).toBe(before);
 });
 

@@ -11,3 +11,5 @@ export { formatLink } from '../../../src/protocols/link/link';
 export { readDocument } from '../../../src/scenario/read/readDocument';
 export { parseScenario } from '../../../src/scenario/read/yaml';
 export { listMoves } from '../../../src/scenario/run/levelMoves';
+export { packActions } from '../../../src/scenario/saved-work/packBranches';
+export { RESTART_LAB } from '../../support/handIns';
