@@ -22,6 +22,8 @@ import { findSubmittedPod, sumResource } from './submittedPod';
 /** With these layers, the nodes need the height more than the queue does. */
 const TALL_NODE_LAYERS = ['terms', 'taintMatch', 'rollout', 'limits'];
 const ELAPSED_WIDTH = 84;
+/** Three lines without margins, above nodes that need the height for both gauges and taints. */
+const TIGHT_BAND_HEIGHT = 56;
 
 export function readQueues(ctx: PlacementContext): Queue[] {
   return listQueues(ctx).map(({ pods, ...queue }, i) => ({
@@ -42,6 +44,7 @@ export function measureQueues(ctx: PlacementContext): number {
 export function measureBand(ctx: PlacementContext): number {
   const { show, allLayers, isNarrow } = ctx;
   if (hasSchedulers(ctx)) return QUEUE_HEIGHT.twoLines;
+  if (show.has('capacity') && show.has('taints')) return TIGHT_BAND_HEIGHT;
   // A waiting pod then has a line for its other requests, or for its limit.
   if (comparesWorkloads(show) || (show.has('use') && !show.has('limits')))
     return QUEUE_HEIGHT.threeLines;

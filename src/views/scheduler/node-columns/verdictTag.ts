@@ -68,13 +68,12 @@ export function layoutVerdicts(
     const arrows = hasArrow ? [createArrow(`line/${name} ${id}`, verdicts[0], port, box)] : [];
     // Nodes are filtered in parallel, so revealing them from the left is as true as any order.
     const timeSpan = [(i + 0.25) / domains.length, (i + 1) / domains.length] as const;
-    const isChosen = verdicts[0]?.outcome === 'chosen';
-    return { isChosen, marks: [...arrows, ...tags].map((mark) => ({ ...mark, timeSpan })) };
+    return [...arrows, ...tags].map((mark) => ({ ...mark, timeSpan }));
   });
   // The chosen arrow comes last, so that no other covers it.
-  return drawn
-    .sort((a, b) => Number(a.isChosen) - Number(b.isChosen))
-    .flatMap(({ marks }) => marks);
+  const chosen = rows[0]?.find(({ outcome }) => outcome === 'chosen');
+  const isChosenArrow = ({ key }: Mark) => Number(key === `line/${chosen?.domain} ${id}`);
+  return drawn.sort((a, b) => isChosenArrow(a) - isChosenArrow(b));
 }
 
 /** Centers the longest wording that fits at the top of `box`. */
