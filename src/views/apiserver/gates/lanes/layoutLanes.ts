@@ -4,7 +4,6 @@ import { GATES } from '../../../../actions/gateActions';
 import type { FigureControl } from '../../../../hooks/viewProps';
 import type { Lang } from '../../../../i18n/text';
 import type { Size } from '../../../../scenario/format/size';
-import { MIN_WIDE_INSIDE } from '../../../../viz/fluidCanvas';
 import { type Area, area, getCenter, insetArea, type Point } from '../../../../viz/geometry';
 import { createOpenedFrameMark } from '../../../../viz/kit/component';
 import { layoutControlRow, measureControlRow } from '../../../../viz/kit/controlRow';
@@ -13,7 +12,7 @@ import { createLabelMark } from '../../../../viz/kit/label';
 import { createNoteMark } from '../../../../viz/kit/note';
 import { createVerdictMark } from '../../../../viz/kit/verdict';
 import type { Mark } from '../../../../viz/marks';
-import { splitRow, splitStack } from '../../../../viz/stack';
+import { measureTracks, splitRow, splitStack } from '../../../../viz/stack';
 import { wrapText } from '../../../../viz/text';
 import {
   BAR_THICKNESS,
@@ -52,6 +51,10 @@ interface Arrangement {
 
 const MAX_HEIGHT = 330;
 const WIDE = { left: 92, right: 92, requestWidth: 90, verdict: { width: 260, height: 22 } };
+/** Each gate's column holds the longest word of its name. */
+const SHARES = [{ min: 90 }, { min: 92 }, { min: 66 }, { min: 66 }, { min: 72, grow: 3 }];
+const FRAME_PADDING = 4;
+const MIN_WIDE_WIDTH = WIDE.left + measureTracks(SHARES) + 2 * FRAME_PADDING + WIDE.right;
 /** A row has room for a verdict of two lines, and the headings for the longest name. */
 const NARROW = { senders: 3 * LINE + 2, store: 30, minRow: 35, headings: 126, requestHeight: 24 };
 const SERVER = { id: 'server', name: 'kube-apiserver', tone: 'apiserver' } as const;
@@ -63,7 +66,7 @@ export function layoutLanes(input: LanesInput): Mark[] {
     [{ max: MAX_HEIGHT }, measureControlRow(controls).height],
     { gap: 5, justify: 'center' },
   );
-  const arrange = width < MIN_WIDE_INSIDE ? arrangeRows : arrangeColumns;
+  const arrange = width < MIN_WIDE_WIDTH ? arrangeRows : arrangeColumns;
   const { geometry, frame, ends } = arrange(input, box);
   const { roads, gates, requests } = layoutGates({
     lang,
@@ -140,7 +143,7 @@ function findStored({ lanes }: LanesInput): Passage | undefined {
 function arrangeColumns(input: LanesInput, box: Area): Arrangement {
   const { lanes, lang } = input;
   const [, frame, outside] = splitRow(box, [WIDE.left, {}, WIDE.right]);
-  const [, bars, , words] = splitStack(insetArea(frame, 4, 0), [
+  const [, bars, , words] = splitStack(insetArea(frame, FRAME_PADDING, 0), [
     TITLE_HEIGHT + LINE + 6,
     {},
     3,
@@ -154,7 +157,7 @@ function arrangeColumns(input: LanesInput, box: Area): Arrangement {
     bars,
     words,
     trackCount,
-    shares: [{ min: 90 }, { min: 96 }, { min: 70 }, { min: 76 }, { min: 110 }],
+    shares: SHARES,
     road: [SENDER.trackX, storeX],
     reach: [SENDER.trackX, box.width - 1],
     requestSize: { width: WIDE.requestWidth, height },

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { buildLaneModel } from '../../../../../src/views/apiserver/gates/lanes/laneModel';
 import { layoutLanes } from '../../../../../src/views/apiserver/gates/lanes/layoutLanes';
-import { areasOverlap } from '../../../../../src/viz/geometry';
+import { areasOverlap, containsArea } from '../../../../../src/viz/geometry';
 import { ScenePlayback } from '../../../../../src/worker/lessons/sceneTiming';
 import { readButtonLesson } from '../../../../support/buttonLessons';
 import { getMark } from '../../../../support/drawnMarks';
@@ -84,3 +84,13 @@ test.each([354, 700])('%d px wide, each lane stops at its own gate', async (widt
     expect(areasOverlap(sheet, getMark(marks, `lane/${lane} verdict`))).toBe(false);
   }
 });
+
+test.each([540, 578, 596, 640])(
+  '%d px wide, the gates of the lanes are inside the frame',
+  async (width) => {
+    const model = await getModel('cpuLimits', 1);
+    const marks = layoutLanes({ ...model, width, height: 330, lang: 'en', controls: [] });
+    const gates = marks.filter(({ key }) => key.startsWith('gate/'));
+    expect(gates.filter((gate) => containsArea(getMark(marks, 'server'), gate))).toHaveLength(5);
+  },
+);
