@@ -20,7 +20,7 @@ import { createPodMark, type PodItem } from '../../../viz/kit/pod';
 import { fitMarkText, type Mark } from '../../../viz/marks';
 import type { PartialLayout } from '../../../viz/omissions';
 import type { SheetInput } from '../../../viz/SheetFigure';
-import { placeRow, placeStack, splitRow, splitStack } from '../../../viz/stack';
+import { splitRow } from '../../../viz/stack';
 import { measureText } from '../../../viz/text';
 import { listUserPods } from '../../controller-manager/objects/objectRows';
 import { describeClusterPods, listWorkloads } from '../../map/clusterPods';
@@ -29,6 +29,7 @@ import { cloudTexts } from '../cloudTexts';
 import { describeProviderProblem } from './clusterSide';
 import { layoutLatestCheck, layoutMachineTimeline } from './layoutMachineChecks';
 import { describeMachineState, layoutMachine } from './layoutMachines';
+import { arrangeMachineRows, layoutNodesTitle } from './machineRows';
 import { createNodeObjectMark } from './nodeObject';
 import { nodeObjectTexts } from './nodeObjectTexts';
 import { createProviderFrame } from './providerFrame';
@@ -50,8 +51,7 @@ interface Column {
 
 const TONE = 'cloud-controller-manager';
 const MAX_COLUMNS = 3;
-const TITLE = { width: 134, height: 26 };
-const HEIGHTS = { machine: 71, manager: 24, node: 72, field: 20 };
+const HEIGHTS = { node: 72, field: 20 };
 /** The width that a single machine keeps beside its lanes over time. */
 const WIDTH_BESIDE_LANES = { wide: 292, narrow: 142 };
 const PADDING = 5;
@@ -77,7 +77,12 @@ export function layoutNodeObjects(input: SheetInput, bounds: Area): PartialLayou
     [WIDTH_BESIDE_LANES[isNarrow ? 'narrow' : 'wide'], {}, 1],
     { gap: isNarrow ? 8 : 16 },
   );
-  const rows = arrangeRows(input, timeline ? besideLanes : bounds, view.zoneRequests.length > 0);
+  const rows = arrangeMachineRows(timeline ? besideLanes : bounds, {
+    isNarrow,
+    hasCalls: show.has('call'),
+    nodeHeight: HEIGHTS.node,
+    hasWaitingRow: view.zoneRequests.length > 0,
+  });
   const count = timeline ? 1 : clamp(band.pairs.length, 2, MAX_COLUMNS);
   const userPods = listUserPods(instant.objects);
   const pods = describeClusterPods(userPods, listWorkloads(instant.objects));
@@ -95,7 +100,7 @@ export function layoutNodeObjects(input: SheetInput, bounds: Area): PartialLayou
       );
   const marks = [
     createProvider(ctx, rows.provider),
-    ...layoutNodesTitle(ctx, rows.nodesTitle),
+    ...layoutNodesTitle(rows.nodesTitle, isNarrow, input.lang),
     ...columns.flatMap((column) => layoutLink(ctx, column)),
     createManager(ctx, rows.manager),
     ...columns.flatMap((column) => [
@@ -112,54 +117,12 @@ export function layoutNodeObjects(input: SheetInput, bounds: Area): PartialLayou
   return { marks, omissions };
 }
 
-/**
- * Splits the picture into rows. The titles are at the left, or on a phone above the machines and
- * below the Nodes.
- */
-function arrangeRows({ isNarrow, show }: SheetInput, bounds: Area, hasWaitingRow: boolean) {
-  const header = isNarrow ? TITLE.height : PADDING;
-  const [provider, calls, manager, , nodes, below] = splitStack(
-    area(1, 1, bounds.width - 2, bounds.height - 2),
-    [
-      header + HEIGHTS.machine + PADDING,
-      { grow: show.has('call') ? 3 : 1 },
-      HEIGHTS.manager,
-      { min: 10 },
-      HEIGHTS.node,
-      isNarrow ? (hasWaitingRow ? 66 : 22) : hasWaitingRow ? 30 : 0,
-    ],
-  );
-  const indent = (row: Area) => splitRow(row, [isNarrow ? PADDING : TITLE.width, {}, PADDING])[1];
-  return {
-    provider,
-    machines: indent({ ...provider, y: provider.y + header, height: HEIGHTS.machine }),
-    calls,
-    manager,
-    nodes: indent(nodes),
-    nodesTitle: isNarrow
-      ? { ...splitStack(below, [{}, 20])[1], x: PADDING }
-      : { ...nodes, x: 2 * PADDING },
-  };
-}
-
 function createProvider({ view, lang }: Context, box: Area): Mark {
   const labels = cloudTexts[lang];
   const hasOutage = view.terms.outage;
   const title = hasOutage ? nodeObjectTexts[lang].providerDown : providerTexts[lang].provider[0];
   const label = hasOutage ? labels.outageExplanation : labels.providerExplanation;
   return createProviderFrame({ title: title ?? '', label, hasOutage }, box);
-}
-
-function layoutNodesTitle({ lang, isNarrow }: Context, box: Area): Mark[] {
-  const { nodes, nodesExplanation: label } = nodeObjectTexts[lang];
-  const [title = '', remark = ''] = nodes;
-  const marks = [
-    createLabelMark({ id: title, text: title, label, style: 'strong' }, box),
-    createLabelMark({ id: remark, text: remark, label, style: 'quiet' }, box),
-  ];
-  return isNarrow
-    ? placeRow(box, marks.slice(0, 1))
-    : placeStack(box, marks, { align: 'start', justify: 'center' });
 }
 
 function createManager({ view, lang, show }: Context, box: Area): Mark {

@@ -22,6 +22,10 @@ import {
   describeMachineState,
   layoutMachine,
 } from '../../cloud-controller-manager/provider/layoutMachines';
+import {
+  arrangeMachineRows,
+  layoutNodesTitle,
+} from '../../cloud-controller-manager/provider/machineRows';
 import { createNodeObjectMark } from '../../cloud-controller-manager/provider/nodeObject';
 import { nodeObjectTexts } from '../../cloud-controller-manager/provider/nodeObjectTexts';
 import { createProviderFrame } from '../../cloud-controller-manager/provider/providerFrame';
@@ -38,7 +42,7 @@ const TONE = 'cloud-controller-manager';
 const PADDING = 6;
 const HEADER = 28;
 const STACKED_HEADER = 38;
-const HEIGHTS = { provider: 106, wires: 36, manager: 24, node: 112 };
+const NODE_HEIGHT = 118;
 /** From a column's right edge to its line. */
 const LINK_INSET = 18;
 /** The room at a Node's bottom for its handles. */
@@ -66,29 +70,28 @@ export function listDoubledPods({ machines }: CloudPicture): string[] {
 export function layoutCloudScene(scene: CloudScene): Mark[] {
   const { picture, canvas, lang } = scene;
   const texts = controllerLevelTexts[lang];
-  const [provider, wires, manager, , nodes] = splitStack(area(0, 0, canvas.width, canvas.height), [
-    { min: HEIGHTS.provider, max: 140 },
-    { min: HEIGHTS.wires, max: 56 },
-    HEIGHTS.manager,
-    2 * PADDING,
-    { min: HEIGHTS.node, max: 150, grow: 3 },
-  ]);
-  const [, machines] = splitStack(provider, [HEADER, {}, PADDING]);
-  const getCell = (row: Area, index: number) =>
-    getColumn(insetArea(row, PADDING, 0), index, picture.machines.length, PADDING);
-  const columns = picture.machines.map(
-    (machine, i): Column => ({
+  const { isNarrow } = canvas;
+  const rows = arrangeMachineRows(area(0, 0, canvas.width, canvas.height), {
+    isNarrow,
+    hasCalls: true,
+    nodeHeight: NODE_HEIGHT,
+    hasWaitingRow: false,
+  });
+  const columns = picture.machines.map((machine, i, { length }): Column => {
+    const nodeArea = getColumn(rows.nodes, i, length, PADDING);
+    return {
       machine,
-      machineArea: getCell(machines, i),
-      wireArea: getCell(wires, i),
-      nodeArea: getCell(nodes, i),
-    }),
-  );
+      machineArea: getColumn(rows.machines, i, length, PADDING),
+      wireArea: { ...rows.calls, x: nodeArea.x, width: nodeArea.width },
+      nodeArea,
+    };
+  });
   const you = { id: 'you', name: texts.youWatchNodes, label: texts.youSeeNode, isCompact: true };
   return [
-    createProviderFrame({ title: providerTexts[lang].provider[0] ?? '' }, provider),
+    createProviderFrame({ title: providerTexts[lang].provider[0] ?? '' }, rows.provider),
+    ...layoutNodesTitle(rows.nodesTitle, isNarrow, lang),
     ...columns.map(createLink),
-    createComponentMark({ ...you, tone: TONE, isActive: true }, manager),
+    createComponentMark({ ...you, tone: TONE, isActive: true }, rows.manager),
     ...columns.flatMap((column) => [
       ...(scene.isVeiled && column.machine.node !== 'Ready'
         ? layoutSilentMachine(scene, column)
