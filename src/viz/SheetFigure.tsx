@@ -34,6 +34,8 @@ export interface SheetSpec {
   readonly panelLayers: readonly string[];
   /** Less than usual, for a figure that must leave room for the users' band or a statechart. */
   readonly minNarrowHeight?: number;
+  /** The narrow layout has room for an experiment's controls, as usually only the wide one has. */
+  readonly fitsControlsWhenNarrow?: boolean;
   /** Returns the marks of all layers; `getVisibleMarks` filters them. */
   readonly layout: (input: SheetInput) => Mark[];
 }
@@ -47,7 +49,7 @@ export interface SheetInput extends Pick<FigureProps, 'instant' | 'show' | 'lang
 }
 
 /** The part of a spec that a figure without a panel needs. */
-type FigureSpec = Pick<SheetSpec, 'minNarrowHeight' | 'layout'>;
+type FigureSpec = Pick<SheetSpec, 'minNarrowHeight' | 'fitsControlsWhenNarrow' | 'layout'>;
 
 /**
  * For a layout that decides by itself what a step shows: names the layer of each thing, by which a
@@ -78,8 +80,8 @@ function layoutSheets(
   sheets: FigureSpec,
   { instant, size, bounds, show, transition, lang, selection, controls }: SheetLayoutProps,
 ) {
-  // Only the wide layout has room for controls.
-  const minNarrowHeight = controls ? Number.POSITIVE_INFINITY : sheets.minNarrowHeight;
+  const needsWide = controls !== undefined && !sheets.fitsControlsWhenNarrow;
+  const minNarrowHeight = needsWide ? Number.POSITIVE_INFINITY : sheets.minNarrowHeight;
   const { isNarrow, paper, scale } = fitFluidCanvas(bounds, minNarrowHeight);
   const from = getVisibleMarks(sheets, {
     instant,

@@ -6,7 +6,8 @@
 
 import type { FigureProps, NumbersTableBuilder } from '../../../hooks/viewProps';
 import { CLOUD_RESOURCE_TYPES } from '../../../sim/kube/config/cloudSpec';
-import { LOW_NARROW_HEIGHT } from '../../../viz/fluidCanvas';
+import { FLUID_SIZES, LOW_NARROW_HEIGHT } from '../../../viz/fluidCanvas';
+import { measureControlRow } from '../../../viz/kit/controlRow';
 import { SheetFigure, type SheetSpec } from '../../../viz/SheetFigure';
 import { fitSheetsToControls } from '../../../viz/sheetControls';
 import { findCloudView, itemExists } from '../cloudItems';
@@ -24,7 +25,15 @@ export const sheets: SheetSpec = {
 
 const SHEETS_ABOVE_BAND: SheetSpec = { ...sheets, minNarrowHeight: LOW_NARROW_HEIGHT };
 
+const SHEETS_WITH_FEW_CONTROLS: SheetSpec = { ...sheets, fitsControlsWhenNarrow: true };
+
 export default function CloudProviderFigure(props: FigureProps) {
+  const { show, controls } = props;
+  // The narrow layout has larger text in a box that is nearly square.
+  const hasFewControls =
+    controls && measureControlRow(controls).width < FLUID_SIZES.narrow.min.width;
+  if (hasFewControls && show.has('nodeObjects') && show.has('call'))
+    return <SheetFigure {...props} sheets={SHEETS_WITH_FEW_CONTROLS} />;
   // A lesson that draws requests has the users' band below its figure.
   const spec = props.allLayers?.has('requests') ? SHEETS_ABOVE_BAND : sheets;
   return <SheetFigure {...props} sheets={fitSheetsToControls(spec, props)} />;
