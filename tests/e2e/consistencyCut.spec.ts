@@ -72,15 +72,6 @@ async function getLineBetween(page: Page, left: string, right: string) {
   ];
 }
 
-/** Gets a downward line that cuts off the corner with n5. */
-async function getLineAroundLast(page: Page) {
-  const { x, y } = await getNodeCenter(page, 'n5');
-  return [
-    { x: x + 10, y: y - 60 },
-    { x: x - 60, y: y + 10 },
-  ];
-}
-
 test('a line, a lasso, taps and keys create the same partition, in every store', async ({
   page,
 }) => {
@@ -94,9 +85,9 @@ test('a line, a lasso, taps and keys create the same partition, in every store',
   const [four, five] = [await getNodeCenter(page, 'n4'), await getNodeCenter(page, 'n5')];
   await stroke(page, [
     { x: four.x - 26, y: four.y - 40 },
-    { x: four.x + 26, y: four.y - 40 },
+    { x: five.x + 26, y: five.y - 40 },
     { x: five.x + 26, y: five.y + 40 },
-    { x: five.x - 26, y: five.y + 40 },
+    { x: four.x - 26, y: four.y + 40 },
     { x: four.x - 26, y: four.y },
   ]);
   expect(await getCutResult(page)).toEqual(byLine);
@@ -112,7 +103,7 @@ test('a line, a lasso, taps and keys create the same partition, in every store',
   await openCutTool(page);
   const focused = () => page.evaluate(() => document.activeElement?.getAttribute('data-entity'));
   await expect.poll(focused).toBe('lab/etcd/n1');
-  for (const key of ['ArrowUp', 'ArrowRight', 'Space', 'ArrowDown', 'Space'])
+  for (const key of ['ArrowRight', 'ArrowRight', 'ArrowRight', 'Space', 'ArrowRight', 'Space'])
     await page.keyboard.press(key);
   await page.keyboard.press('Enter');
   expect(await getCutResult(page)).toEqual(byLine);
@@ -129,7 +120,7 @@ test('groups follow the line wherever it is drawn, and a second partition replac
   await expect.poll(() => sides(page)).toEqual([['n1'], ['n2', 'n3', 'n4', 'n5']]);
   await page.keyboard.press('Alt+x');
   await expect(page.locator(TOOLS)).toBeVisible();
-  await stroke(page, await getLineAroundLast(page));
+  await stroke(page, await getLineBetween(page, 'n4', 'n5'));
   await expect.poll(() => sides(page)).toEqual([['n1', 'n2', 'n3', 'n4'], ['n5']]);
   await chooseFromMenu(page, 'Break', 'Heal the network');
   await expect.poll(() => sides(page)).toEqual([]);
@@ -141,7 +132,7 @@ test('Alt cuts one direction only, and a link has its own card', async ({ page }
   test.slow();
   await openCutTool(page);
   await page.keyboard.down('Alt');
-  await stroke(page, await getLineAroundLast(page));
+  await stroke(page, await getLineBetween(page, 'n4', 'n5'));
   await page.keyboard.up('Alt');
   // For a downward stroke, the stroke's right-hand side is the left of the page.
   await expect

@@ -54,7 +54,7 @@ export function layoutTradeoff(input: StoreInput, form: RowForm): Mark[] {
     show.has('trips') ? TRIPS_HEIGHT : undefined,
   );
   // Messages pass halfway up the trips, clear of the sites' names.
-  const arcHeight = Math.min(geometry.arcHeight ?? 0, TRIPS_HEIGHT / 2);
+  const arcHeight = Math.min(geometry.arcHeight, TRIPS_HEIGHT / 2);
   const store = createStoreContext(row, { ...geometry, arcHeight }, footY);
   const hasBothChoices = show.has('letters') || (lane.sent ?? []).some(({ side }) => side !== '');
   const routes = new Map<string, readonly Point[]>();
@@ -62,7 +62,7 @@ export function layoutTradeoff(input: StoreInput, form: RowForm): Mark[] {
     ...(show.has('names') ? layoutStoreHeading(store) : []),
     ...layoutPlates(store),
     ...layoutClockTags(store),
-    ...layoutWires(store),
+    ...layoutWires(store, show.has('trips')),
     ...[0, 1].flatMap((site) => layoutSiteUser(store, site, routes)),
     ...layoutCuts(store),
     ...layoutPartitionNote(store),

@@ -7,13 +7,13 @@
 import { getTypicalLatency } from '../../../sim/base/network/latency';
 import { getQuorumSize } from '../../../sim/base/network/quorumSize';
 import type { SentRequest } from '../../../sim/databases/laneView';
-import { clamp, getCenter } from '../../../viz/geometry';
-import { createArrowMark } from '../../../viz/kit/link';
+import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
 import { createTagMark, measureTag } from '../../../viz/kit/tag';
-import type { Mark } from '../../../viz/marks';
+import { assignLayer, type Mark } from '../../../viz/marks';
 import { formatSpan } from '../laneSummary';
 import type { PlacedNode } from '../stores/storeGeometry';
 import { getStoreTone, type StoreContext } from '../stores/storeMarks';
+import { layoutTripArrows, TRIP_LEVEL_HEIGHT, type Trip } from '../stores/tripArrows';
 import { findSlowest } from './measuredChoices';
 import { REQUEST_TEXTS } from './requestTexts';
 import { isPartitioned, listSiteRequests } from './siteRequests';
@@ -27,10 +27,8 @@ interface ReadTrip {
   readonly isCrossSite: boolean;
 }
 
-const LEVEL_HEIGHT = 21;
-export const TRIPS_HEIGHT = 2 * LEVEL_HEIGHT;
-/** An arrow leaves and arrives this far from a node's center, so that two do not share a line. */
-const PORT_OFFSET = 6;
+const LEVEL_COUNT = 2;
+export const TRIPS_HEIGHT = LEVEL_COUNT * TRIP_LEVEL_HEIGHT * BASE_FONT_SIZE;
 
 export function listReadTrips(
   { lane, geometry, network }: StoreContext,
@@ -65,60 +63,25 @@ export function listReadTrips(
 }
 
 export function layoutReadTrips(store: StoreContext): Mark[] {
-  const { lane, geometry, bounds, lang } = store;
+  const { lane, lang } = store;
   const latest = [0, 1].map((site) =>
     listSiteRequests(lane, site).findLast(({ writes }) => !writes),
   );
   // The slower read's trips include the other's, because both wait for the same quorum.
   const read = findSlowest((lane.sent ?? []).filter((request) => latest.includes(request)));
   const trips = listReadTrips(store, isPartitioned(lane) ? undefined : read).map(
-    ({ purpose, from, to, micros, isCrossSite }, i) => {
-      const top = from.y - geometry.r;
-      const y = top - TRIPS_HEIGHT + (i + 0.4) * LEVEL_HEIGHT;
-      const inward = Math.sign(to.x - from.x) * (i === 0 ? -PORT_OFFSET : PORT_OFFSET);
-      const [start, end] = [from.x + inward, to.x - inward];
-      const route = [
-        { x: start, y: top },
-        { x: start, y },
-        { x: end, y },
-        { x: end, y: top },
-      ];
-      const id = `trip/${purpose}`;
-      const tone = isCrossSite ? 'fail' : getStoreTone(lane);
-      const text = REQUEST_TEXTS[lang][purpose](formatSpan(micros));
-      const tag = {
-        id,
-        layer: 'trips',
-        text,
-        label: `${from.name} → ${to.name}, ${text}`,
-        tone,
-        isSolid: isCrossSite,
-      };
-      const { width, height } = measureTag(tag);
-      // Put a short arrow's label beside it, so that the label does not hide the arrow above.
-      const isBeside = i > 0 && !isCrossSite && Math.abs(end - start) < width;
-      const besideX =
-        start < getCenter(bounds).x
-          ? Math.max(start, end) + PORT_OFFSET
-          : Math.min(start, end) - PORT_OFFSET - width;
-      const preferredX = isBeside ? besideX : (start + end - width) / 2;
-      const x = clamp(preferredX, bounds.x, bounds.x + bounds.width - width);
-      return {
-        arrow: createArrowMark({
-          id: `${id} arrow`,
-          route,
-          tone,
-          weight: 'strong',
-          cornerRadius: 6,
-        }),
-        tag: createTagMark(tag, { x, y: y - height / 2 }),
-      };
-    },
+    ({ purpose, from, to, micros, isCrossSite }): Trip => ({
+      id: `trip/${purpose}`,
+      from,
+      to,
+      text: REQUEST_TEXTS[lang][purpose](formatSpan(micros)),
+      tone: isCrossSite ? 'fail' : getStoreTone(lane),
+      isCrossSite,
+    }),
   );
   return [
     ...layoutDistance(store),
-    ...trips.map(({ arrow }) => arrow),
-    ...trips.map(({ tag }) => tag),
+    ...assignLayer('trips', layoutTripArrows(trips, LEVEL_COUNT, store)),
   ];
 }
 

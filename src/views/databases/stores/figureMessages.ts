@@ -1,7 +1,5 @@
-/** The messages of one store, and the latencies between its regions. */
+/** The messages of one store. */
 
-import { least } from 'd3-array';
-import { getTypicalLatency } from '../../../sim/base/network/latency';
 import type { FlightView } from '../../../sim/base/network/types';
 import {
   isConfirmation,
@@ -10,13 +8,9 @@ import {
 } from '../../../sim/databases/tellingMessages';
 import { areasOverlap, getRoutePosition, type Point } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';
-import { createArrowMark } from '../../../viz/kit/link';
 import { createMessageMark, type MessageItem, measureMessage } from '../../../viz/kit/message';
-import { createTagMark, measureTag } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
-import { formatSpan } from '../laneSummary';
-import { getLinkRoute, getWireRoute } from './storeGeometry';
-import { layoutPowerHandles } from './storeHandles';
+import { getWireRoute } from './storeGeometry';
 import { getStoreTone, type StoreContext } from './storeMarks';
 
 /** Position of a message on its route when animation is off. */
@@ -90,7 +84,7 @@ function layoutMessage(
   // The simulation drops a message halfway along its link; the figure drops it at the cut.
   const progressToCut = dropped !== null || reducedMotion ? 1 : Math.min(1, 2 * elapsed);
   const isApart = wire !== undefined && a?.side !== b?.side;
-  if (geometry.arcHeight !== undefined && a && b) {
+  if (a && b) {
     const isLive = store.show.has('details');
     if (isLive && isSecondaryMessage(flight, isApart || dropped !== null)) return null;
     const cutX = isApart ? geometry.gaps.find((x) => (x - a.x) * (x - b.x) < 0) : undefined;
@@ -111,9 +105,7 @@ function layoutMessage(
       fontSize,
     );
   }
-  const cutAt =
-    a && b && isApart ? least(findGapFractions(getLinkRoute(a, b, geometry.r), store)) : undefined;
-  const position = getRoutePosition(route, cutAt === undefined ? progress : cutAt * progressToCut);
+  const position = getRoutePosition(route, progress);
   if (dropped === null) return createMessageMark(message, position, fontSize);
   const x = position.x - 1.6 * fontSize * position.direction.x;
   return createCross(message, { x, y: position.y }, fontSize);
@@ -157,78 +149,6 @@ function shortenMessage(message: MessageItem, wireLength: number, fontSize: numb
   if (wireLength < MIN_WIRE_FOR_LABEL * fontSize) return { ...message, text: '' };
   const isTight = measureMessage(message, fontSize).width > 0.7 * wireLength;
   return isTight ? { ...message, text: message.text.replace(/\S+=/, '') } : message;
-}
-
-/** The fractions of a wire at which it passes from one plate to the next. */
-function findGapFractions([a, b]: readonly [Point, Point], { geometry }: StoreContext): number[] {
-  return geometry.gaps.map((x) => (x - a.x) / (b.x - a.x)).filter((at) => at > 0 && at < 1);
-}
-
-/**
- * Labels one wire between each two regions with its latency, unless one of `obstacles` is in the
- * way. In a step about time, the messages between regions stay as arrows instead, so that the parts
- * of a wait can be added up.
- */
-export function layoutLatencies(store: StoreContext, obstacles: readonly Mark[]): Mark[] {
-  const {
-    geometry: { plates, nodes, r },
-    network,
-    arrivedMessages,
-    show,
-    lane,
-    fontSize,
-  } = store;
-  if (nodes[0]?.side !== '' || !show.has('places')) return [];
-  const createTime = (id: string, micros: number, wire: [Point, Point], shift: number) => {
-    const tone = shift ? getStoreTone(lane) : 'ink';
-    const tag = { id, text: formatSpan(micros), tone, isSolid: shift !== 0 };
-    const { width, height } = measureTag(tag, fontSize);
-    const fractions = findGapFractions(wire, store);
-    const { x, y } = getRoutePosition(wire, fractions.at(-1) ?? 0.5);
-    return createTagMark(tag, { x: x - width / 2, y: y - height / 2 + shift }, fontSize);
-  };
-  const trips = new Map<string, [arrow: Mark, time: Mark]>();
-  for (const { from, to, sentAt, dueAt } of show.has('times') ? arrivedMessages : []) {
-    const [a, b] = [from, to].map((id) => nodes.find((node) => node.id === id));
-    if (!a || !b || findGapFractions([a, b], store).length === 0) continue;
-    const shift = Math.sign(a.x - b.x) * 0.45 * fontSize;
-    const route = getLinkRoute({ x: a.x, y: a.y + shift }, { x: b.x, y: b.y + shift }, 1.1 * r);
-    const id = `${a.id} to ${b.name}`;
-    const arrow = createArrowMark({ id, route, tone: getStoreTone(lane) }, 1.3 * fontSize);
-    trips.set(id, [arrow, createTime(`${id} time`, dueAt - sentAt, route, shift)]);
-  }
-  if (trips.size > 0) {
-    const arrows = [...trips.values()].map(([arrow]) => arrow);
-    const times = [...trips.values()].map(([, time]) => time);
-    return [...arrows, ...moveBelow(times, layoutPowerHandles(store))];
-  }
-  const labels: Mark[] = [];
-  for (const [i, left] of plates.entries())
-    for (const [k, right] of plates.slice(i + 1).entries()) {
-      // Neighbors use their upper wire, and others the lower one.
-      const a = left.nodes.findLast(({ outward }) => k > 0 || outward < 0);
-      const b = right.nodes.at(k > 0 ? -1 : 0);
-      const link = network?.links.find(({ from, to }) => from === a?.name && to === b?.name);
-      if (!a || !b || !link) continue;
-      const label = createTime(
-        `${a.id} ${b.name} latency`,
-        getTypicalLatency(link.latency),
-        [a, b],
-        0,
-      );
-      if (![...obstacles, ...labels].some((mark) => areasOverlap(mark, label))) labels.push(label);
-    }
-  return labels;
-}
-
-/** Moves the labels down together, past the handles that would cover one of them. */
-function moveBelow(labels: readonly Mark[], handles: readonly Mark[]): Mark[] {
-  const distances = labels.flatMap((label) =>
-    handles
-      .filter((handle) => areasOverlap(handle, label))
-      .map(({ y, height }) => y + height - label.y),
-  );
-  return labels.map((label) => ({ ...label, y: label.y + Math.max(0, ...distances) }));
 }
 
 /** Returns a message's label in the lesson's terms; '' draws a small pointer. */

@@ -1,5 +1,5 @@
 /**
- * The picture of the consistency cluster's stores: as rows, or else as ovals side by side.
+ * The picture of the consistency cluster's stores: each is a row of nodes.
  *
  * The distance between sites is not to scale, routine messages are left out, and a one-way cut
  * looks like a full one.
@@ -8,7 +8,7 @@
 import { min } from 'd3-array';
 import type { FigureProps } from '../../../hooks/viewProps';
 import type { LaneView, ReaderView } from '../../../sim/databases/laneView';
-import { area, type Point } from '../../../viz/geometry';
+import { area, areasOverlap, insetArea, type Point } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createTagMark, measureTag } from '../../../viz/kit/tag';
 import { getMinLabelSize, MIN_LABEL_SIZES } from '../../../viz/labelSize';
@@ -17,10 +17,11 @@ import { createOmissionsMark } from '../../../viz/omissions';
 import { measureText } from '../../../viz/text';
 import { readConsistencyObjects } from '../laneSummary';
 import { getCapLabel } from './figureCaptions';
-import { layoutLatencies, layoutMessages } from './figureMessages';
+import { layoutMessages } from './figureMessages';
+import { layoutRegionTimes } from './regionTimes';
 import { layoutSites, type SiteGestures } from './sitesLayout';
 import { isClientLeft, layoutWorkloadClient } from './storeClients';
-import { groupNodes, placeNodes, placeStores } from './storeGeometry';
+import { groupNodes } from './storeGeometry';
 import { layoutCutHandle, layoutPowerHandles } from './storeHandles';
 import {
   createStoreContext,
@@ -33,7 +34,7 @@ import {
 import { layoutCuts, layoutNode, layoutPlates, layoutWires } from './storeNetwork';
 import { layoutAdditions, layoutSummary, layoutUnreplicatedWrites } from './storeOutcomes';
 import { layoutPager, listStorePages, type StorePage } from './storePages';
-import { fitRows, placeNodesInRow, type RowForm } from './storeRows';
+import { fitRows, isInnerClient, placeNodesInRow, type RowForm } from './storeRows';
 
 const ROW_LAYERS = ['first', 'second', 'third', 'fourth'];
 
@@ -45,10 +46,7 @@ export function isLaneShown({ protocol, order }: LaneView, show: ReadonlySet<str
   return show.has(isLinearizable ? 'strict' : 'local');
 }
 
-/** The least space for a store and its parts, in font sizes. `labels` is a line above and below. */
-export const STORE_WIDTH = 30;
-export const HEIGHTS = { title: 2.1, heading: 1.6, labels: 2.8, nodes: 4.8, foot: 4.2 };
-
+const PADDING = 6;
 /** The line that counts the clients without room and turns the page, in font sizes. */
 const LINE_HEIGHT = 1.3;
 
@@ -135,26 +133,17 @@ function layoutLanes(
 ) {
   const sites = layoutSites(input, lanes);
   if (sites !== null) return { marks: sites.marks, scale: 1 };
-  const ovals = fitOvals(lanes.length, input, least, isPadded);
-  const rows = fitRows(lanes, input.bounds, least, isPadded);
-  // Distances need a plane, and each node's clock more width than a narrow row has.
-  const needsOvals =
-    input.show.has('places') || (input.show.has('clocks') && rows?.form === 'narrow');
-  // At the end of a wide row, an inner node's client would seem to belong to the outer node.
   const hasInnerClient = lanes.some((lane) => listClients(input, lane).inner.length > 0);
-  const isOval =
-    rows === null ||
-    (needsOvals && ovals.scale === 1) ||
-    (hasInnerClient && rows.form !== 'narrow');
-  const { cells, fontSize, scale } = isOval ? ovals : { ...rows, scale: 1 };
+  const { cells, fontSize, form, scale } = fitRows(
+    lanes,
+    hasInnerClient ? ['narrow'] : ['wide', 'narrow'],
+    insetArea(input.bounds, 0, isPadded ? PADDING : 0),
+    least,
+  );
+  const show = new Set([...input.show, 'headings', 'remarks']);
   const marks = lanes.flatMap((lane, i) => {
-    const bounds = cells[i] ?? input.bounds;
-    const show = new Set([...input.show, 'headings']);
-    if (!isOval || !show.has('values') || bounds.height > 19 * fontSize || show.has('clocks'))
-      show.add('remarks');
-    const store = { ...input, lane, clients: [], fontSize, bounds, show };
-    const row = isOval ? undefined : rows.form;
-    return layoutStore({ ...store, clients: chooseClients(store, row) }, row).marks;
+    const store = { ...input, lane, clients: [], fontSize, bounds: cells[i] ?? input.bounds, show };
+    return layoutStore({ ...store, clients: chooseClients(store, form) }, form).marks;
   });
   return { marks, scale };
 }
@@ -168,7 +157,7 @@ function listClients({ show, instant }: FigureInput, lane: LaneView) {
     const isNear = show.has('places') && node.leads;
     return client && (client.writes || !isNear) ? client : [];
   });
-  const outer = all.filter(({ node }) => node === nodes[0]?.name || node === nodes.at(-1)?.name);
+  const outer = all.filter((client) => !isInnerClient(client, lane));
   const inner = all.filter(
     (client) => isAskedFor(client, show) && !outer.some(({ writes }) => writes === client.writes),
   );
@@ -180,10 +169,10 @@ function isAskedFor({ writes }: ReaderView, show: ReadonlySet<string>): boolean 
 }
 
 /** A store has room for one client in each half. */
-function chooseClients(input: StoreInput, row: RowForm | undefined): ReaderView[] {
+function chooseClients(input: StoreInput, form: RowForm): ReaderView[] {
   const { outer, inner } = listClients(input, input.lane);
   if (inner.length === 0) return outer;
-  const { geometry } = row ? placeNodesInRow(input, row) : placeOval(input);
+  const { geometry } = placeNodesInRow(input, form);
   const isLeft = (client: ReaderView) => isClientLeft(client, geometry.nodes, input.bounds);
   const shown = outer.filter((client) => isAskedFor(client, input.show));
   // A layer's only client comes before another layer's second.
@@ -191,67 +180,31 @@ function chooseClients(input: StoreInput, row: RowForm | undefined): ReaderView[
   return [true, false].flatMap((side) => ranked.find((client) => isLeft(client) === side) ?? []);
 }
 
-function fitOvals(
-  count: number,
-  { bounds, variant }: Pick<FigureProps, 'bounds' | 'variant'>,
-  least: number,
-  isPadded: boolean,
-) {
-  const padding = isPadded ? 12 : 0;
-  const whole = { ...bounds, y: bounds.y + padding, height: bounds.height - 1.5 * padding };
-  const { cells } = placeStores(count, whole, STORE_WIDTH, 21);
-  const { width, height } = cells[0] ?? whole;
-  const fitting = Math.min(width / (STORE_WIDTH - 0.5), height / 16);
-  const scale = Math.max(0.25, Math.min(1, fitting / least));
-  const largest = variant === 'projector' ? Math.min(26, height / 21) : Math.min(20, height / 26);
-  const fontSize = Math.max(least, Math.min(largest, fitting));
-  const inset = Math.max(0, width - 56 * fontSize) / 2;
-  const scaled = cells.map(({ x, y }) =>
-    area((x + inset) / scale, y / scale, (width - 2 * inset) / scale, height / scale),
-  );
-  return { cells: scaled, fontSize, scale };
-}
-
-function placeOval(input: StoreInput): Pick<StoreContext, 'geometry' | 'footY'> {
-  const { lane, show, bounds, fontSize } = input;
-  const isStage = show.has('details');
-  const top = bounds.y + HEIGHTS.title * fontSize;
-  const bottom =
-    bounds.y + bounds.height - (isStage && !show.has('readers') ? 0 : HEIGHTS.foot * fontSize);
-  const hasTwoLines = isStage || ['clocks', 'owners', 'places'].some((layer) => show.has(layer));
-  const hasValues = show.has('values');
-  const lines =
-    Number(hasValues || !isStage) + Number(hasValues && hasTwoLines && show.has('remarks'));
-  const margin = ((lines * HEIGHTS.labels) / 2 + 0.3) * fontSize;
-  const groups = groupNodes(lane);
-  const heading = show.has('headings') && groups.length > 1 ? HEIGHTS.heading * fontSize : 0;
-  const plates = area(bounds.x, top, bounds.width, Math.max(0, bottom - top));
-  const geometry = placeNodes(groups, plates, { top: margin + heading, bottom: margin }, fontSize);
-  return { geometry, footY: bottom + 0.6 * fontSize };
-}
-
 /** One store. The stage draws it too, with the layer `details`. */
-export function layoutStore(input: StoreInput, row?: RowForm) {
-  const { geometry, footY } = row ? placeNodesInRow(input, row) : placeOval(input);
+export function layoutStore(input: StoreInput, form: RowForm) {
+  const { geometry, footY } = placeNodesInRow(input, form);
   const store = createStoreContext(input, geometry, footY);
   const routes = new Map<string, readonly Point[]>();
   const clients = input.clients.flatMap((client) => layoutWorkloadClient(client, store, routes));
   const messages = layoutMessages(store, routes);
   const nodes = geometry.nodes.flatMap((node) => layoutNode(node, store));
+  const handles = [...layoutPowerHandles(store), ...layoutCutHandle(store)];
+  const { trips, latencies } = layoutRegionTimes(store, messages, handles);
+  const isUnderTrip = (mark: Mark) =>
+    mark.key.endsWith(' heading') && trips.some((trip) => areasOverlap(trip, mark));
   const marks = [
     ...assignLayer('names', layoutTitle(store)),
-    ...layoutPlates(store),
-    ...layoutWires(store),
+    ...layoutPlates(store).filter((mark) => !isUnderTrip(mark)),
+    ...layoutWires(store, trips.length > 0),
     ...clients,
     ...layoutCuts(store),
     ...nodes,
-    ...assignLayer('places', layoutLatencies(store, [...messages, ...nodes])),
+    ...assignLayer('places', [...trips, ...latencies]),
     ...assignLayer('alone', layoutUnreplicatedWrites(store)),
     ...assignLayer('list', layoutAdditions(store)),
     ...layoutSummary(store),
     ...messages,
-    ...layoutPowerHandles(store),
-    ...layoutCutHandle(store),
+    ...handles,
   ];
   return { marks, geometry };
 }

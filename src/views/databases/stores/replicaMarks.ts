@@ -20,7 +20,7 @@ interface ReplicaScale {
 
 const WIRE = { maxFontSize: 16, idleOpacity: 0.6 };
 /** A caption may be this many times as wide as its node's slot. */
-export const CAPTION_OVERHANG = 1.1;
+const CAPTION_OVERHANG = 1.1;
 const BEHIND_STYLE = { style: 'middle strong tone', tone: 'stale', icon: 'warning' } as const;
 
 // These lengths are multiples of the font size.
@@ -29,7 +29,7 @@ const PLATE = { radius: 0.6, headingX: 0.7, headingY: 1.1 };
 const CAPTION = { firstOffset: 0.8, lineHeight: 1.35 };
 
 export function createPlate(
-  item: { readonly id: string; readonly tone: Tone; readonly fill: 'wash' | 'panel' | 'card' },
+  item: { readonly id: string; readonly tone: Tone; readonly fill: 'wash' | 'card' },
   { x, y, width, height }: Area,
   fontSize: number,
 ): Mark {
@@ -82,17 +82,17 @@ export function getValueStyle(isBehind: boolean): Pick<LabelItem, 'style' | 'ton
   return isBehind ? BEHIND_STYLE : { style: 'middle strong' };
 }
 
-/** Stacks captions above a replica if `outward` is -1, and below it if it is 1. */
+/** Stacks captions below a replica. */
 export function layoutCaptions(
   captions: readonly LabelItem[],
-  { x, y, outward }: Point & { readonly outward: number },
+  { x, y }: Point,
   { geometry, fontSize }: ReplicaScale,
 ): Mark[] {
   return captions.map((caption, line) => {
     const distance = geometry.r + (CAPTION.firstOffset + CAPTION.lineHeight * line) * fontSize;
     return createLabelMark(
       caption,
-      { x, y: y + outward * distance },
+      { x, y: y + distance },
       fontSize,
       CAPTION_OVERHANG * geometry.slotWidth + ('icon' in caption ? 1.5 * fontSize : 0),
     );

@@ -119,7 +119,7 @@ export function placeRow(lane: LaneView, row: Area, frame: SiteFrame, farX: numb
     const left = (i === 0 ? nearX : farX) - (pitch * (site.nodes.length - 1)) / 2;
     const nodes = lane.nodes
       .filter(({ name }) => site.nodes.includes(name))
-      .map((node, k) => ({ ...node, x: left + k * pitch, y, outward: 1 }));
+      .map((node, k) => ({ ...node, x: left + k * pitch, y }));
     return { ...row, nodes };
   });
   const [near = [], far = []] = plates.map(({ nodes }) => nodes.map(({ side }) => side));

@@ -26,8 +26,8 @@ import type { StoreContext } from './storeMarks';
 /** etcdctl's `--command-timeout`. */
 const REQUEST_TIMEOUT_MICROS = 5_000_000;
 const REGION_DISTANCES_MS = [0.5, 5, 10, 20, 40, 80, 160];
-/** In a ring of smaller nodes, a power button's hit area would cover the neighboring node. */
-const MIN_RADIUS_FOR_POWER = 17;
+/** Between closer nodes, a power button would cover the next node's name. */
+const MIN_SLOT_FOR_POWER = 44;
 
 /** Makes a control's key unique by appending the store's name, except for the first store. */
 function getHandleKey(key: string, { order, name }: LaneView): string {
@@ -44,10 +44,10 @@ export function layoutPowerHandles({
   figureTexts,
   fontSize,
 }: StoreContext): Mark[] {
-  const { nodes, r } = geometry;
-  if (r < MIN_RADIUS_FOR_POWER && geometry.arcHeight === undefined) return [];
+  const { nodes, r, slotWidth } = geometry;
+  if (slotWidth < MIN_SLOT_FOR_POWER) return [];
   const size = getRoundHandleSize(fontSize);
-  return nodes.map(({ name, status, x, y, outward }) => {
+  return nodes.map(({ name, status, x, y }) => {
     const isOff = status === 'stopped';
     const item = {
       id: getHandleKey(`power/${name}`, lane),
@@ -55,12 +55,11 @@ export function layoutPowerHandles({
       action: getPowerAction(name, isOff),
     };
     // Keep the 44-pixel touch area off the node's center, where a tap opens the inspector.
-    // A node with its value above it has the button lower.
     const pastName =
       measureText(name, fontSize, 'strong') / 2 + (HANDLE_RADIUS * size) / BASE_FONT_SIZE;
     const center = {
       x: x + Math.max(r, 23, pastName),
-      y: y - (outward < 0 ? 0.4 * r : r - 0.4 * size),
+      y: y - r + 0.4 * size,
     };
     return createRoundHandle(isOff ? 'switchOn' : 'switchOff', item, center, size);
   });
@@ -94,13 +93,9 @@ export function layoutCutHandle(store: StoreContext): Mark[] {
   const far = names.slice(split);
   const item = describeCutHandle([names.slice(0, split), far], far.join(', '), store);
   const size = getRoundHandleSize(fontSize);
-  // In a row, the scissors are on the line that they would cut.
-  const corner = plate.x + plate.width - 1.3 * size;
-  const line = (nodes[split]?.x ?? corner) - geometry.slotWidth / 2;
-  const center = {
-    x: gaps.at(-1) ?? (geometry.arcHeight === undefined ? corner : line),
-    y: plate.y + 1.3 * size,
-  };
+  // The scissors are on the line that they would cut.
+  const line = (nodes[split]?.x ?? plate.x) - geometry.slotWidth / 2;
+  const center = { x: gaps.at(-1) ?? line, y: plate.y + 1.3 * size };
   const kind = item.action?.do === 'heal' ? 'heal' : 'cut';
   return [createRoundHandle(kind, { ...item, id: getHandleKey(item.id, lane) }, center, size)];
 }

@@ -16,7 +16,6 @@ import { measureText } from '../../../viz/text';
 import { formatSpan } from '../laneSummary';
 import {
   BEHIND_ICON_SPACE,
-  CAPTION_OVERHANG,
   createCutLine,
   createPlate,
   createPlateHeading,
@@ -40,7 +39,8 @@ const CUT_TAG_MARGIN = 2;
 const TITLE_PADDING = 6;
 
 // These lengths are multiples of the font size.
-const MIN_SLOT_FOR_TAG = { oval: 7.5, row: 11 };
+const MIN_SLOT_FOR_TAG = 11;
+const MIN_HEIGHT_FOR_TAG = 5;
 const MIN_RADIUS_FOR_TITLE = 1.8;
 
 /** Draws a background rectangle (a "plate") behind each site, region or side of a partition. */
@@ -55,8 +55,8 @@ export function layoutPlates(store: StoreContext): Mark[] {
     const hasQuorum = !site && electsByMajority && side !== '' && runsMajority(nodes, total);
     const id = `${lane.id} plate ${i}`;
     const tone = getStoreTone(lane);
-    const plainFill = show.has('details') ? 'panel' : 'card';
-    const plate = createPlate({ id, tone, fill: hasQuorum ? 'wash' : plainFill }, bounds, fontSize);
+
+    const plate = createPlate({ id, tone, fill: hasQuorum ? 'wash' : 'card' }, bounds, fontSize);
     if (site) {
       const item = { id: `${id} heading`, text: site.name[lang], style: 'strong' };
       const heading = createPlateHeading(item, bounds, fontSize);
@@ -90,15 +90,14 @@ function findSite(nodes: readonly PlacedNode[], { lane }: StoreContext) {
   );
 }
 
-export function layoutWires(store: StoreContext): Mark[] {
-  const { lane, network, geometry, texts, show } = store;
-  const hasTrips = show.has('sites') && show.has('trips');
+export function layoutWires(store: StoreContext, hasTrips = false): Mark[] {
+  const { lane, network, geometry, texts } = store;
   const { nodes, gaps } = geometry;
   const pairs = nodes.flatMap((a, i) => nodes.slice(i + 1).map((b) => [a, b] as const));
   return pairs.flatMap(([a, b]) => {
     // Machines without a replica talk only to the server.
     if (a.role === 'gateway' && b.role === 'gateway') return [];
-    // A read's round trips take the room of the wires that rise over a node.
+    // The arrows of round trips take the room of the wires that rise over a node.
     if (hasTrips && getWireRoute(a, b, geometry).length > 2) return [];
     const ends = [a.name, b.name].sort();
     const [first = '', second = ''] = ends;
@@ -142,8 +141,8 @@ export function layoutCuts({ lane, geometry, show, figureTexts, fontSize }: Stor
   };
   const hasRoomForTag =
     !show.has('sites') &&
-    geometry.slotWidth >
-      MIN_SLOT_FOR_TAG[geometry.arcHeight === undefined ? 'oval' : 'row'] * fontSize;
+    plate.height > MIN_HEIGHT_FOR_TAG * fontSize &&
+    geometry.slotWidth > MIN_SLOT_FOR_TAG * fontSize;
   return hasRoomForTag ? [...lines, createTagMark(tag, at, fontSize)] : lines;
 }
 
@@ -162,12 +161,12 @@ export function fitsInCylinder(
   );
 }
 
-/** In a lesson's row, a title that its cylinder cannot hold goes below it. */
+/** In a lesson, a title that its cylinder cannot hold goes below it. */
 function getTitleBelow(node: PlacedNode, store: StoreContext): string {
   const title = getLeaderTitle(node, store);
-  const isLessonRow = store.geometry.arcHeight !== undefined && !store.show.has('details');
+  const isLesson = !store.show.has('details');
   const hasItems = store.show.has('list');
-  return isLessonRow && !hasItems && !fitsInCylinder(title, store) ? title : '';
+  return isLesson && !hasItems && !fitsInCylinder(title, store) ? title : '';
 }
 
 /** Without values, a step is about who leads. */
@@ -176,7 +175,7 @@ function getSecondLine(node: PlacedNode, store: StoreContext): string {
   return store.show.has('values') ? remark || title : title || remark;
 }
 
-/** A node's cylinder, with its captions on the side that faces away from the other nodes. */
+/** A node's cylinder, with its captions below it. */
 export function layoutNode(
   node: PlacedNode,
   store: StoreContext,
@@ -295,9 +294,7 @@ function getRemark(node: PlacedNode, store: StoreContext): string {
   const clockSkew = clocks?.[node.name] ?? 0;
   if (show.has('clocks')) {
     const time = formatSpan(instant.at + clockSkew);
-    const isRow = geometry.arcHeight !== undefined;
-    const room = (isRow ? 1 : CAPTION_OVERHANG) * geometry.slotWidth;
-    return findFitting([figureTexts.clock(time)], fontSize, room, isRow ? 'strong' : '') || time;
+    return findFitting([figureTexts.clock(time)], fontSize, geometry.slotWidth, 'strong') || time;
   }
   if (show.has('details')) {
     const sign = clockSkew > 0 ? '+' : '−';

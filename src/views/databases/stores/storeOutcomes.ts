@@ -50,7 +50,7 @@ export function layoutAdditions(store: StoreContext): Mark[] {
       ...(fate !== 'hidden' && { icon: isLost ? 'cross' : 'check' }),
     };
     const x = node.x - measureTag(tag, fontSize).width / 2;
-    const y = node.y + node.outward * (geometry.r + fontSize) - 0.83 * fontSize;
+    const y = node.y + geometry.r + 0.17 * fontSize;
     return createTagMark(tag, { x, y }, fontSize);
   });
 }

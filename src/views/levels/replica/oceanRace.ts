@@ -39,7 +39,7 @@ export function layoutWrite(stage: RunStage): Mark[] {
   const { write } = run;
   const id = `${run.lane}/write/${read.key}`;
   // The write takes the wire above, so that it does not meet the student's question.
-  const y = own.y - geometry.r - (geometry.arcHeight ?? 0);
+  const y = own.y - geometry.r - geometry.arcHeight;
   const track = { fromX: geometry.nodes[0]?.x ?? 0, toX: own.x - geometry.r, y };
   if (stage.isVeiled && write?.progress !== 1) {
     const guess = { id, label: texts.maybeWriteLabel, text: texts.maybeWrite };

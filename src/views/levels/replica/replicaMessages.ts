@@ -42,7 +42,7 @@ function getCrossing({ run, own, geometry: { r }, getPlace }: RunStage): Track {
 export function layoutPeerMessages(stage: RunStage): Mark[] {
   const { run, read, own, geometry, awaited } = stage;
   if (read.required === null || read.required === 1) return [];
-  const { r, arcHeight = 0, gaps, slotWidth } = geometry;
+  const { r, arcHeight, gaps, slotWidth } = geometry;
   if (stage.isCounting)
     return run.peers
       .filter(({ name, state }) => state === 'counted' || awaited.includes(name))

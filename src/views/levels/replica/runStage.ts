@@ -41,7 +41,7 @@ interface RunInput extends ShownRun {
   readonly awaited: readonly string[];
 }
 
-type PlacedReplica = Point & { readonly name: string; readonly outward: number };
+type PlacedReplica = Point & { readonly name: string };
 
 export interface RunStage extends RunInput {
   readonly fontSize: number;
@@ -74,7 +74,7 @@ export function createRunStage(input: RunInput): RunStage {
     height: plates.height - (isCounting ? picksHeight : hasOcean ? 3 * fontSize : 0),
   });
   const getPlace = (name: string): PlacedReplica =>
-    geometry.nodes.find((node) => node.name === name) ?? { ...plates, name, outward: 1 };
+    geometry.nodes.find((node) => node.name === name) ?? { ...plates, name };
   const own = getPlace(run.own.name);
   // The users' caption has two lines, or three in a narrow row.
   const lowestY = plates.y + plates.height - (isWide || hasUsersBelow ? 4 : 5.2) * fontSize;

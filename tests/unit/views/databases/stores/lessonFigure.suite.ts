@@ -70,12 +70,10 @@ test('every member is wired to every other, with a latency between each two regi
 });
 
 test('the arrows of a linearizable read touch the leader', () => {
-  const arrows = layoutStepEnd('pacelc-else.8d725c2a', 4, 'majority').findMarks('/n. to n.');
-  expect(arrows.map(({ key }) => key.slice(-8))).toEqual([
-    'n5 to n1',
-    'n1 to n3',
-    'n3 to n1',
-    'n1 to n5',
+  const tags = layoutStepEnd('pacelc-else.8d725c2a', 4, 'majority').findMarks('/n. to n.');
+  expect(tags.map(({ target }) => target?.label.replaceAll('\u00a0', ' '))).toEqual([
+    'n5 → n1, 40 ms + 40 ms',
+    'n1 → n3, 40 ms + 40 ms',
   ]);
 });
 
@@ -219,6 +217,6 @@ test('stores are rows, one above the other, with the partition between two nodes
   expect(
     nodes.map(({ x, width }) => (x + width < cut.x ? 'A' : x > cut.x ? 'B' : '?')).join(''),
   ).toBe('AAABB');
-  const ovals = layoutStepEnd('pacelc-else.8d725c2a', 1, 'local').findMarks('/n.');
-  expect(new Set(ovals.map(({ y }) => y)).size).toBeGreaterThan(1);
+  const inRegions = layoutStepEnd('pacelc-else.8d725c2a', 1, 'local').findMarks('/n.');
+  expect(new Set(inRegions.map(({ y }) => y)).size).toBe(1);
 });

@@ -26,7 +26,6 @@ function createNode(name: string, fields: object = {}): PlacedNode {
     values: ['1'],
     x: 100 * name.charCodeAt(0),
     y: 100,
-    outward: 1,
     ...fields,
   });
 }
@@ -52,6 +51,7 @@ function createStore(
       gaps: groups.slice(1).map((_, i) => 400 * i + 390),
       slotWidth: 150,
       r: 25,
+      arcHeight: 20,
     },
     show: new Set(layers),
     network: null,
