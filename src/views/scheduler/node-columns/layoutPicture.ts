@@ -18,7 +18,7 @@ import { layoutVerdicts, type ShownAttempt } from './verdictTag';
 export const ARROW_HEIGHT = 14;
 const QUEUE_GAP = 3;
 
-export interface SchedulerPicture {
+interface SchedulerPicture {
   /** They share the queue's row equally. */
   readonly queues: readonly Queue[];
   readonly columns: readonly NodeColumn[];
@@ -28,7 +28,7 @@ export interface SchedulerPicture {
   readonly lang: Lang;
 }
 
-export type PictureRows = Readonly<Record<'queue' | 'verdicts' | 'scores' | 'nodes', Area>>;
+type PictureRows = Readonly<Record<'queue' | 'verdicts' | 'scores' | 'nodes', Area>>;
 type RowHeights = Readonly<Record<'queue' | 'arrows' | 'verdicts' | 'scores', number>>;
 
 interface PictureLayout {

@@ -30,7 +30,7 @@ const NOTE = { rightMargin: 2, verticalMargins: 6, overhang: 3 };
 export const DELETE_SPACE = 18;
 const DELETE_INSET = 12;
 /** A narrower block with a handle gives up its icon, and then the handle, to keep its name. */
-export const MIN_WIDTH_FOR_ICON = 92;
+const MIN_WIDTH_FOR_ICON = 92;
 const MIN_WIDTH_FOR_HANDLE = 74;
 const ICON = { x: 12, radius: 5 };
 /** The distance between the diagonal lines on a terminating pod. */
