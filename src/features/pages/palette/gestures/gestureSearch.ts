@@ -3,6 +3,7 @@
 import { sum } from 'd3-array';
 import type { LocalizedText } from '../../../../i18n/text';
 import { MAP_PART_NAMES } from '../../../../scenario/format/panel';
+import { memoizeByText } from '../../../../sim/base/kernel/memoize';
 import { listNamedThings } from '../answers/things';
 import { isKorean } from '../answers/words';
 import { findCondition, listConcepts, REQUIRED_NOUNS, VERBS } from './concepts';
@@ -40,6 +41,14 @@ interface Document {
   /** The concepts in each sentence of the narration. */
   readonly sentences: readonly ReadonlySet<string>[];
   readonly says: ReadonlySet<string>;
+  /** The concepts in the name of the handle's picture. */
+  readonly around: readonly string[];
+}
+
+interface Index {
+  readonly documents: readonly Document[];
+  /** Is higher for a word that fewer gestures have. */
+  readonly getRarity: (word: string) => number;
 }
 
 const MAX_FOUND = 3;
@@ -63,11 +72,20 @@ const WEIGHTS = {
 
 /** Creates the search function. It builds its index when the first question is asked. */
 export function createGestureSearch(gestures: readonly Gesture[]): GestureSearch {
-  let documents: readonly Document[] | undefined;
+  let index: Index | undefined;
   return (question) => {
-    documents ??= gestures.map(toDocument);
-    return search(documents, question);
+    index ??= buildIndex(gestures);
+    return search(index, question);
   };
+}
+
+function buildIndex(gestures: readonly Gesture[]): Index {
+  const documents = gestures.map(toDocument);
+  // The labels' words recur in every search, and counting them took two thirds of its time.
+  const getRarity = memoizeByText((word) =>
+    Math.log(1 + documents.length / (8 + sum(documents, ({ does }) => Number(has(does, word))))),
+  );
+  return { documents, getRarity };
 }
 
 function toDocument(gesture: Gesture, id: number): Document {
@@ -91,7 +109,8 @@ function toDocument(gesture: Gesture, id: number): Document {
   // Actions on a machine happen in the cloud provider's console, so they also match "console".
   if (own.flat().includes('cloud')) does.add('console');
   const says = new Set(sentences.flatMap((it) => [...it]));
-  return { id, gesture, names, premise, does, sentences, says };
+  const around = listPictureConcepts(gesture.picture);
+  return { id, gesture, names, premise, does, sentences, says, around };
 }
 
 /**
@@ -111,7 +130,7 @@ function listPictureConcepts(picture: GesturePicture): string[] {
   ];
 }
 
-function search(documents: readonly Document[], question: string): GestureResults {
+function search({ documents, getRarity }: Index, question: string): GestureResults {
   const condition = findCondition(question);
   const conditionWords = listConcepts(condition ?? question);
   // Ignore "add", because nearly any action can be called adding something, such as a taint.
@@ -119,14 +138,6 @@ function search(documents: readonly Document[], question: string): GestureResult
   const conditionNouns = REQUIRED_NOUNS.filter((thing) => conditionWords.includes(thing));
   const words = listConcepts(question);
   const asked = new Set(words);
-  const rarities = new Map<string, number>();
-  function getRarity(word: string): number {
-    const rarity =
-      rarities.get(word) ??
-      Math.log(1 + documents.length / (8 + sum(documents, ({ does }) => Number(has(does, word)))));
-    rarities.set(word, rarity);
-    return rarity;
-  }
   const getWeight = (word: string): number =>
     getRarity(word) * (conditionWords.includes(word) ? 1 : WEIGHTS.outsideCondition);
   const total = sum(words, getWeight);
@@ -135,8 +146,7 @@ function search(documents: readonly Document[], question: string): GestureResult
    * Scores a gesture by how much of the question it covers, and by how much of its label the
    * question contains.
    */
-  function getFit({ gesture, names, premise, does, says }: Document): number {
-    const around = listPictureConcepts(gesture.picture);
+  function getFit({ gesture, names, premise, does, says, around }: Document): number {
     const covered = sum(words, (word) => {
       if (has(does, word)) return getWeight(word);
       if (around.includes(word)) return WEIGHTS.picture * getWeight(word);

@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
 import { listSections, type Notes } from '../../../../../src/features/pages/notes/notesDocument';
 import { toNotesPages } from '../../../../../src/features/pages/palette/answers/notesPages';
-import { findFirstThree, listFirstThree, notes, store } from './shippedSearch';
+import type { PaletteEntry } from '../../../../../src/features/pages/palette/paletteEntry';
+import { findFirstThree, notes, store } from './shippedSearch';
 
-/** Returns the English text of each of the first three results that opens `link`. */
-function listTextsAt(link: string, question: string): string[] {
-  return findFirstThree(question).flatMap(({ id, run, detail }) => {
+/** Returns the English text of each of the results that opens `link`. */
+function listTextsAt(link: string, results: readonly PaletteEntry[]): string[] {
+  return results.flatMap(({ id, run, detail }) => {
     const links: string[] = [];
     if (/^(?:answer\/|notes$)/.test(id))
       run({ navigate: (it: string) => links.push(it), store } as never);
@@ -14,12 +15,13 @@ function listTextsAt(link: string, question: string): string[] {
 }
 
 function expectSection(question: string, section: string, words: RegExp | string): void {
-  const texts = listTextsAt(`#/notes/${section}`, question);
-  expect(texts.join('\n'), listFirstThree(question).join('\n')).toMatch(words);
+  const results = findFirstThree(question);
+  const texts = listTextsAt(`#/notes/${section}`, results);
+  expect(texts.join('\n'), results.map(({ title }) => title.en).join('\n')).toMatch(words);
 }
 
 test.each(['Notes', '노트'])('"%s" offers the page', (query) => {
-  expect(listTextsAt('#/notes', query)).toHaveLength(1);
+  expect(listTextsAt('#/notes', findFirstThree(query))).toHaveLength(1);
 });
 
 test.each([notes.en, notes.ko].flatMap(listSections))('$title leads to $id', ({ title, id }) => {
