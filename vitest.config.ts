@@ -5,6 +5,8 @@ import { fileURLToPath } from 'node:url';
 import { normalizePath } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { labsStandIn } from './tools/test/labsStandIn.ts';
+import { moduleCacheKey } from './tools/test/moduleCacheKey.ts';
 import { listTestFiles, SLOW_FILES } from './tools/test/testFiles.ts';
 import { V8_FLAGS } from './tools/test/v8Flags.ts';
 
@@ -65,6 +67,8 @@ class SlowFirstSequencer extends BaseSequencer {
   }
 }
 
+const plugins = [labsStandIn, moduleCacheKey];
+
 const sharedOptions = {
   setupFiles: [
     'tests/setup/rotation.ts',
@@ -96,8 +100,11 @@ export default defineConfig({
     // The default is one less than the number of cores, which would leave one of two idle.
     maxWorkers: Math.min(availableParallelism(), Math.ceil(totalmem() / WORKER_BYTES)),
     sequence: { sequencer: SlowFirstSequencer },
+    // The slow files, the fast files and later runs share the transformed modules.
+    experimental: { fsModuleCache: true, fsModuleCachePath: 'node_modules/.cache/orrery/vitest' },
     projects: [
       {
+        plugins,
         test: {
           ...sharedOptions,
           name: 'node',
@@ -106,13 +113,17 @@ export default defineConfig({
         },
       },
       {
+        plugins,
         test: {
           ...sharedOptions,
           name: 'dom',
           include: DOM_FILES,
         },
       },
-      { test: { ...sharedOptions, name: 'isolated', include: ISOLATED_FILES, isolate: true } },
+      {
+        plugins,
+        test: { ...sharedOptions, name: 'isolated', include: ISOLATED_FILES, isolate: true },
+      },
     ],
   },
 });

@@ -12,12 +12,6 @@ import { findMatchingEdition, findSettingStep } from '../../src/scenario/edition
 import { findCurrentEdition, listEditions } from '../../src/scenario/editions/editions';
 import { createOrreryStore } from '../../src/store/store';
 
-vi.mock('../../src/features/session/catalog/shippedLabs', () => ({
-  LAB_ENTRIES: [],
-  LEVEL_ENTRIES: [],
-  GUIDE_ENTRIES: [],
-}));
-
 const [IN_1111, IN_190] = listEditions('taints').slice(-2);
 
 afterEach(() => localStorage.clear());

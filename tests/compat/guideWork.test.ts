@@ -3,7 +3,7 @@
  * has the key, the revision and the cluster that engines 17 and 20 gave the same files.
  */
 
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { readClusters } from '../../src/cli/course';
 import { continueGuides } from '../../src/features/activities/guides/continueGuides';
 import {
@@ -24,9 +24,6 @@ import { computeRevision } from '../../src/scenario/saved-work/revisions';
 import { listIds } from '../../src/store/storage/storage';
 import { stubLocalStorage } from '../support/fakeStorage';
 import { readRecorded } from './recorded';
-
-// The real module needs the build's plugin for YAML files.
-vi.mock('../../src/features/session/catalog/shippedLabs', () => ({}));
 
 type Texts = Record<string, string>;
 interface Work {

@@ -1,10 +1,10 @@
 /** Stands in for `catalog/shippedLabs`, whose entries only the build can import. */
 
 import { readdirSync, readFileSync } from 'node:fs';
-import { parse } from 'yaml';
+import { load } from 'js-yaml';
 
 const ENTRIES = readdirSync('public/labs')
-  .map((file) => parse(readFileSync(`public/labs/${file}`, 'utf8')))
+  .map((file) => load(readFileSync(`public/labs/${file}`, 'utf8')))
   .map(({ metadata: { name, ...metadata }, lab: { chapter, order, lessons, takeover } }) => ({
     ...metadata,
     ...{ id: name, chapter, order, lessons, role: takeover?.role },

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { load } from 'js-yaml';
 import { act } from 'react';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { layoutSettingTable } from '../../../../../src/features/activities/lesson/experiment/layoutSettingTable';
 import { listTries } from '../../../../../src/features/activities/lesson/experiment/useTries';
 import {
@@ -26,11 +26,6 @@ import { press, pressKey, waitUntil } from '../../../../support/controls';
 import { stubLocalStorage } from '../../../../support/fakeStorage';
 import { listTriedOutcomes, renderExperiment } from './renderExperiment';
 
-// The summary lists labs, and the real module needs the build's plugin for YAML files.
-vi.mock('../../../../../src/features/session/catalog/shippedLabs', () => ({
-  LAB_ENTRIES: [],
-  LEVEL_ENTRIES: [],
-}));
 // The page loads the summary lazily, and a test should not spend its time compiling it.
 await import('../../../../../src/features/activities/lesson/LessonSummary');
 

@@ -22,11 +22,6 @@ import { parseLink } from '../../../../../src/protocols/link/link';
 import { findPanel } from '../../../../../src/scenario/format/panels';
 import { readScenarioFile } from '../../../../support/testApp';
 
-vi.mock(
-  '../../../../../src/features/session/catalog/shippedLabs',
-  () => import('../../../../support/labEntries'),
-);
-
 const listIds = (kind) => COURSE_STOPS.filter((stop) => stop.kind === kind).map(({ id }) => id);
 const visit = (lesson, isFinished = true) => ({ lesson, isFinished, step: 0 });
 

@@ -1,14 +1,11 @@
 // @vitest-environment happy-dom
 
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { OwnAssignments } from '../../../../../src/features/teaching/assignments/OwnAssignments';
 import { rememberAssignment } from '../../../../../src/features/teaching/assignments/openAssignment';
 import { createAssignment } from '../../../../../src/protocols/assignment/formats';
 import { createOrreryStore } from '../../../../../src/store/store';
 import { renderAlone } from '../../../../support/renderAlone';
-
-// The real module needs the build's plugin for YAML files.
-vi.mock('../../../../../src/features/session/catalog/shippedLabs', () => ({}));
 
 test('the oldest of many assignments can still be chosen for grading', () => {
   onTestFinished(() => localStorage.clear());

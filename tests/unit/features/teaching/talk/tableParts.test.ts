@@ -1,4 +1,4 @@
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { type Cell, CHECKS } from '../../../../../src/diagnosis/failures/types';
 import type { CellView } from '../../../../../src/features/activities/failures/cellView';
 import type { CellAnswer } from '../../../../../src/features/activities/failures/computeAnswers';
@@ -7,8 +7,6 @@ import { toCellQuestion } from '../../../../../src/features/teaching/assignments
 import { pickTable } from '../../../../../src/features/teaching/table-picker/pickedTable';
 import { SHOP } from '../../../../../src/features/teaching/table-picker/tableClusters';
 import { listHandoutEntries } from '../../../../../src/features/teaching/talk/handoutEntries';
-
-vi.mock('../../../../../src/features/session/catalog/shippedLabs', () => ({}));
 
 const NO: CellView = { state: 'no', sign: '×', description: 'No' };
 const LATE: CellView = { state: 'late', sign: '18 s', description: 'Yes, after 18 s' };
