@@ -11,10 +11,6 @@ import { listCaptions, runTouches } from '../../support/captions';
 const SHOP = 'deployment/shop';
 const POD = 'shop-6b77cd899b-h8jm5';
 const ACTION_SECOND = 32;
-/** Without an autoscaler, the longest story here ends at 43 s. The rest of a run is idle. */
-const END_SECOND = 50;
-/** A run of this length includes several retries of whatever has failed. */
-const LATE_SECOND = 130;
 
 const typed = (command) => ({ do: 'kubectl', command: `kubectl ${command}` });
 const off = (target) => ({ do: 'crash', target });
@@ -204,9 +200,9 @@ const WITH_METRICS = readFileSync('public/examples/try-cluster.yaml', 'utf8').re
   'metrics: true',
 );
 
-function play(earlier, action, seconds = END_SECOND, scenario = 'try-cluster') {
+function play(earlier, action, scenario = 'try-cluster') {
   const before = earlier.map((other, i) => [22 + i, other]);
-  return runTouches(scenario, [...before, [ACTION_SECOND, action]], seconds);
+  return runTouches(scenario, [...before, [ACTION_SECOND, action]], 130);
 }
 
 function readStory(history) {
@@ -327,31 +323,15 @@ describe('a button and its command', () => {
     expect(steps.ending).toMatch(ending);
   });
 
-  const LASTING = [
-    'more pods than fit',
-    'a broken image',
-    'a drain',
-    'a load balancer without its manager',
-    'scaling beyond a quota',
-  ];
-
-  it.each(LASTING)('add nothing to the ending of %s while the run goes on', (name) => {
-    const [, , command, , earlier = []] = CASES.find(([other]) => other === name);
-    const told = readSteps(play(earlier, typed(command)));
-    const later = play(earlier, typed(command), LATE_SECOND);
-
-    expect([readSteps(later), readStory(later)]).toEqual([told, told]);
-  });
-
   it.each([1, 8])('end alike after an autoscaler has answered a scaling to %i', (replicas) => {
     const earlier = [typed('autoscale deploy/shop --min=2 --max=5 --cpu=50%')];
     const [action, command] = scale(replicas);
-    const steps = readSteps(play(earlier, typed(command), LATE_SECOND, WITH_METRICS));
+    const steps = readSteps(play(earlier, typed(command), WITH_METRICS));
 
     expect(steps.consequences).toContain('autoscaled');
     // It returns to its highest recommendation of the last five minutes.
     expect(steps.ending).toMatch(/3 (pods )?are Ready/);
-    expect(steps).toEqual(readStory(play(earlier, action, LATE_SECOND, WITH_METRICS)));
+    expect(steps).toEqual(readStory(play(earlier, action, WITH_METRICS)));
   });
 
   it('wait for each further answer of an autoscaler', () => {

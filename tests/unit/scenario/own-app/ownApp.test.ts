@@ -28,7 +28,7 @@ const listTitles = (files: readonly ManifestFile[]) =>
 const write = (files: readonly ManifestFile[], settings?: Partial<AppSettings>) =>
   createAppScenario('test', listManifests(files), settings);
 
-/** Runs a document up to its poster, where it must meet the expectations. */
+/** Runs a document, which must meet the expectations at its poster. */
 function open(document: object, checks: Readonly<Record<string, object>>) {
   const { poster } = Object(document);
   const expectations = Object.entries(checks).map(([path, check]) => ({
@@ -40,8 +40,7 @@ function open(document: object, checks: Readonly<Record<string, object>>) {
   if (!('scenario' in read)) throw new Error(JSON.stringify(read));
   const { scenario } = read;
   const history = createHistory({ scenario, seed: scenario.seed, actions: [] });
-  while (!history.isComplete && resolveMoment(history, scenario.poster) === null)
-    history.extend(200);
+  history.complete();
   expect(checkExpectations(history, () => null).filter(({ ok }) => !ok)).toEqual([]);
   return { history, seconds: (resolveMoment(history, scenario.poster)?.at ?? Number.NaN) / 1e6 };
 }
@@ -104,7 +103,6 @@ describe('an app opens with its users served', () => {
 test('a sentence stands at the opening, and every try can be ticked', () => {
   const document = write(DIARY);
   const { history, seconds } = open(document, serves('default/pages'));
-  history.complete();
   const [opening] = listCaptions(mapNarrator, history);
   expect(opening?.sentence?.en).toMatch(/^3 .*pods serve the users/);
   expect(opening?.at).toBeLessThanOrEqual(seconds * 1e6);
@@ -155,7 +153,6 @@ spec:
     ['a failing Job', [workload('web'), service('web'), job('sleep 20; exit 1')], /failed/],
   ])('with %s', (_, documents, fault) => {
     const { history } = open(write([file('a.yaml', ...documents)]), serves('default/web'));
-    history.complete();
     const [opening, ...later] = listCaptions(mapNarrator, history).map((it) => it.sentence?.en);
     expect(opening).toMatch(/(is|are) Ready/);
     expect(later.filter((sentence) => /serves the users|keeps it/.test(sentence))).toEqual([]);
