@@ -25,7 +25,7 @@ export const FIGURE_DESCRIPTIONS: Readonly<Record<FigureName, FigureDescription>
       timers: 'The election timers. Members show them anyway, except with `copies`.',
       votes: 'The votes of an election.',
       terms:
-        'The terms, even where they would be left out: with `copies`, and before the first election.',
+        'The terms, even where they would be left out: with `copies`, before the first election, and in term 1 if another step has `terms`.',
       values:
         "Each member's two latest keys, or one. Without `copies`, the values of a single key look like `logs`.",
       clients: 'The clients.',
@@ -41,7 +41,7 @@ export const FIGURE_DESCRIPTIONS: Readonly<Record<FigureName, FigureDescription>
       removed: 'With `voters`: also the members that have left the cluster.',
       rivals: "With `votes`: a term's last two candidates.",
       logs: "Each member's last two writes. It counts the earlier ones among a log's last 64 entries and each client's last 16 operations.",
-      entries: "Each member's newest entry, with its term.",
+      entries: "Each member's newest entry.",
       latest: "Only each client's latest write.",
       empty: 'The next empty entry after the latest write.',
       distances: 'Faster links to the first member as shorter ones.',

@@ -9,20 +9,21 @@ import { createLinkMark } from '../../viz/kit/link';
 import { buildPolyline, pathData } from '../../viz/kit/paths';
 import { type Mark, markText } from '../../viz/marks';
 import { measureText, truncateEnd } from '../../viz/text';
+import type { LogEntry } from './logCell';
 import {
   createColumnHeader,
-  createRowHeader,
-  createTermCell,
-  getCellArea,
+  fitColumns,
   getColumnX,
   LOG_TABLE,
   type LogColumns,
   layoutIndexes,
+  layoutLogRow,
 } from './logTable';
 import { getAppearanceLabel, getMemberAppearance } from './memberDescription';
 import type { RaftTexts } from './raftTexts';
 import { findPartitionSide, getLeaders, type RaftWorld } from './raftWorld';
 import { describeMember } from './ring/members';
+import { isNamedEntry } from './ring/routineEntries';
 
 interface LogInput {
   readonly world: RaftWorld;
@@ -34,31 +35,23 @@ interface LogInput {
 interface LogContext extends LogInput, LogColumns {
   /** There is space for each member's role, commit index and applied index. */
   readonly isFull: boolean;
-  readonly conflicts: readonly number[];
 }
 
 /** In font sizes. */
 const NUMBERS_WIDTH = 10;
+const NOTE_WIDTH = 3;
 
 export function layoutLog(input: LogInput): { width: number; height: number; marks: Mark[] } {
   const { world, width, fontSize, texts } = input;
   const { members } = world;
   const isFull = width >= 46 * fontSize;
-  const pitch = LOG_TABLE.columnPitch * fontSize;
-  const left = (isFull ? 15 : LOG_TABLE.nameWidth) * fontSize;
-  const last = Math.max(1, ...members.map((member) => member.last));
-  const to = last + (isFull ? 2 : 1);
-  const columns = Math.max(
-    2,
-    Math.floor((width - left - (isFull ? NUMBERS_WIDTH * fontSize : 0)) / pitch),
-  );
-  // Of the indexes that every member has compacted, only the snapshot itself is shown.
-  const oldest = Math.min(...members.map(({ first }) => first - 1));
-  const from = Math.max(1, to - columns + 1, Math.min(oldest, to - 1));
   const conflicts = findConflictIndexes(members.filter(({ status }) => status !== 'stopped'));
-  const context = { ...input, isFull, from, left, conflicts };
+  const logs = members.map((member) => listEntries(input, member, conflicts));
+  const left = (isFull ? 15 : LOG_TABLE.nameWidth) * fontSize;
+  const right = width - (isFull ? NUMBERS_WIDTH + 2 * NOTE_WIDTH : NOTE_WIDTH) * fontSize;
+  const context = { ...input, ...fitColumns(logs.flat(), { fontSize, left, right }), isFull };
 
-  const marks = layoutIndexes(context, last, conflicts);
+  const marks = layoutIndexes(context, conflicts);
   if (isFull)
     marks.push(
       createColumnHeader(context, 'member', texts.member, 0, 'quiet'),
@@ -80,8 +73,8 @@ export function layoutLog(input: LogInput): { width: number; height: number; mar
       );
       y += 1.4 * fontSize;
     }
-    marks.push(...layoutRow(context, member, y), ...layoutCells(context, member, y));
-    const x = getColumnX(context, Math.max(member.commit + 1, from)) - 2;
+    marks.push(...layoutRow(context, member, logs[i] ?? [], y));
+    const x = getColumnX(context, member.commit + 1) - 2;
     commitLine.push(
       { x, y: commitLine.at(-1)?.y ?? y - 0.3 * fontSize },
       { x, y: y + (LOG_TABLE.rowPitch - 0.2) * fontSize },
@@ -106,7 +99,12 @@ export function findConflictIndexes(members: readonly MemberView[]): number[] {
   return [...conflicts].sort((a, b) => a - b);
 }
 
-function layoutRow(context: LogContext, member: MemberView, y: number): Mark[] {
+function layoutRow(
+  context: LogContext,
+  member: MemberView,
+  entries: readonly LogEntry[],
+  y: number,
+): Mark[] {
   const { fontSize, texts, isFull, width } = context;
   const appearance = getMemberAppearance(member);
   const middle = (LOG_TABLE.cylinderSize * fontSize) / 2;
@@ -129,50 +127,54 @@ function layoutRow(context: LogContext, member: MemberView, y: number): Mark[] {
     appearance,
     details: isFull ? details : [],
   };
-  return [createRowHeader(context, header, y), ...layoutLeaderNote(context, member, y)];
+  const row = layoutLogRow(context, header, entries, y);
+  return [
+    ...row.map((mark) => annotateCell(mark, member, fontSize)),
+    ...layoutLeaderNote(context, member, y),
+  ];
 }
 
-function layoutCells(context: LogContext, member: MemberView, y: number): Mark[] {
-  const { from, fontSize, texts, conflicts, world } = context;
-  const { snapshot, name } = member;
-  const { width, height } = getCellArea(context, from, y);
+/** A snapshot is drawn as the last entry that it includes. An entry that will be overwritten is red. */
+function listEntries(
+  { world, texts }: LogInput,
+  { id, name, snapshot, log, commit }: MemberView,
+  conflicts: readonly number[],
+): LogEntry[] {
   const isOutdated = (index: number, term: number) =>
     conflicts.includes(index) &&
     world.members.some(({ log }) => log.some((cell) => cell.index === index && cell.term > term));
-  return [...(snapshot.index > 0 ? [{ ...snapshot, label: null }] : []), ...member.log]
-    .filter(({ index }) => index >= from)
-    .map(({ index, term, label }) => {
-      const isCommitted = label === null || index <= member.commit;
-      const item = {
-        id: `${member.id}/${label === null ? 'snapshot' : index}`,
-        label:
-          label === null
-            ? `${name}, ${texts.legend.snapshot} ${index}`
-            : `${texts.entry(name, index, term, isCommitted)}${label && `, ${label}`}`,
-        text: String(term),
-        state: isCommitted ? 'committed' : 'uncommitted',
-        tone: isOutdated(index, term) ? 'fail' : 'etcd',
-      } as const;
-      const parts = [
-        ...(index === member.applied
-          ? createIcon('dot', { x: width - 5, y: height - 5 }, fontSize / 5, 'ink')
-          : []),
-        ...(label === null
-          ? [{ path: pathData`M${width - 9} 0h9v9z`, fill: 'tone' } as const]
-          : []),
-      ];
-      const mark = createTermCell(item, term, getCellArea(context, index, y), fontSize);
-      return {
-        ...mark,
-        parts: [...(mark.parts ?? []), ...parts],
-        data: { cell: `${name}/${index}` },
-      };
-    });
+  const entries = log.map((cell): LogEntry => {
+    const { index, term, label } = cell;
+    return {
+      id: `${id}/${index}`,
+      label: `${texts.entry(name, index, term, index <= commit)}${label && `, ${label}`}`,
+      index,
+      term,
+      write: isNamedEntry(cell) ? label : '',
+      state: index <= commit ? 'committed' : 'uncommitted',
+      tone: isOutdated(index, term) ? 'fail' : 'etcd',
+    };
+  });
+  const { index, term } = snapshot;
+  if (index === 0) return entries;
+  const label = `${name}, ${texts.legend.snapshot} ${index}`;
+  return [{ id: `${id}/snapshot`, label, index, term, write: '', state: 'committed' }, ...entries];
+}
+
+/** The last applied entry has a dot, and a snapshot a folded corner. */
+function annotateCell(mark: Mark, { id, applied, snapshot }: MemberView, fontSize: number): Mark {
+  const { key, width, height } = mark;
+  const parts = [...(mark.parts ?? [])];
+  const isSnapshot = key === `${id}/snapshot`;
+  if (isSnapshot ? snapshot.index === applied : key === `${id}/${applied}`)
+    parts.push(...createIcon('dot', { x: width - 4, y: height - 4 }, fontSize / 5, 'ink'));
+  if (isSnapshot) parts.push({ path: pathData`M${width - 9} 0h9v9z`, fill: 'tone' });
+  return { ...mark, parts };
 }
 
 /** The status of a leader's latest write, if it fits beside its row. */
 function layoutLeaderNote(context: LogContext, member: MemberView, y: number): Mark[] {
-  const { world, texts, isFull, width, fontSize, from } = context;
+  const { world, texts, isFull, width, fontSize } = context;
   const newest = member.log.at(-1);
   if (!getLeaders(world).includes(member) || newest === undefined || newest.kind === 'empty')
     return [];
@@ -186,7 +188,7 @@ function layoutLeaderNote(context: LogContext, member: MemberView, y: number): M
     : isFull
       ? ` (${texts.countOfTotal(holders.length, voters.length)})`
       : '';
-  const x = getColumnX(context, Math.max(member.last + 1, from)) + fontSize / 2;
+  const x = getColumnX(context, member.last + 1) + fontSize / 2;
   const space =
     width - x - (isFull ? (NUMBERS_WIDTH - 2) * fontSize : 0) - measureText(suffix, fontSize);
   if (space < Math.min(3.5 * fontSize, measureText(newest.label, fontSize))) return [];

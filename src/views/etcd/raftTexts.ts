@@ -118,7 +118,7 @@ const en = {
     'log, newest terms',
   ],
   legend: {
-    term: 'entry, with its term',
+    term: 'entry (T: its term)',
     uncommitted: 'not committed',
     commit: 'commit',
     applied: 'applied',
@@ -265,7 +265,7 @@ const ko: RaftTexts = {
     '로그(최근 임기)',
   ],
   legend: {
-    term: '엔트리(숫자는 임기)',
+    term: '엔트리(T는 임기)',
     uncommitted: '커밋 전',
     commit: '커밋',
     applied: '적용됨',

@@ -7,11 +7,13 @@
 import { type Area, area, areasOverlap, containsArea, type Point } from '../../../viz/geometry';
 import { getMinLabelSize } from '../../../viz/labelSize';
 import { centerArea } from '../../hosts/ringGeometry';
+import { INDEX_HEIGHT } from '../logCell';
 import { CAPTION_LINE_HEIGHT, type CaptionArea } from './captionLines';
 import { placeOnRing } from './partition';
 import {
   countEntryRows,
   countSlots,
+  everShowsLog,
   isSparse,
   placeMembers,
   type RingContext,
@@ -27,7 +29,7 @@ const LOWER_PAIR_SHARE = 0.62;
 const FULL_CAPTION_WIDTH = 10.2;
 /** The room for the terminal above an upright ring in a membership lesson. */
 const OPERATOR_HEIGHT = 6.8;
-const LESSON_CAPTION_WIDTHS = { usual: 9.4, long: 11.6, longKey: 22 };
+const LESSON_CAPTION_WIDTHS = { usual: 9.4, log: FULL_CAPTION_WIDTH, long: 11.6, longKey: 22 };
 
 /** The height of the line below the ring that says whether the application's users are served. */
 export const USERS_HEIGHT = 28;
@@ -96,7 +98,7 @@ export function measureRing(request: RingRequest): MeasuredRing {
   };
 }
 
-/** All captions have the same number of lines: as many as fit. */
+/** All captions have the same number of lines: as many as fit. A log's indexes yield to a line. */
 function placeStageCaptions(
   { bounds }: RingRequest,
   members: readonly Point[],
@@ -107,8 +109,12 @@ function placeStageCaptions(
   const fits = (box: Area, i: number, boxes: readonly Area[]) =>
     containsArea(bounds, box) &&
     ![...discs, ...boxes.slice(0, i)].some((other) => areasOverlap(other, box));
-  const alternatives = [3, 2, 1].map((lines) =>
-    members.map((member) => placeCaption(member, center, lines, bounds, sizes)),
+  const alternatives = [3, 2, 1].flatMap((lines) =>
+    (lines > 1 && sizes.hasIndexes ? [true, false] : [false]).map((hasIndexes) =>
+      members.map((member) =>
+        placeCaption(member, center, bounds, { ...sizes, lines, hasIndexes }),
+      ),
+    ),
   );
   return alternatives.find((boxes) => boxes.every(fits)) ?? [];
 }
@@ -120,19 +126,19 @@ function placeLessonCaptions(
   center: Point,
   sizes: Sizes,
 ): CaptionArea[] {
-  const { usual, long, longKey } = LESSON_CAPTION_WIDTHS;
+  const { usual, log, long, longKey } = LESSON_CAPTION_WIDTHS;
+  const isLong = ['disks', 'copies', 'preVote', 'empty'].some(everShows);
+  const commonWidth = isLong ? long : everShowsLog(everShows) && members.length <= 3 ? log : usual;
   return members.map((member, i) => {
     // One member shows a long key in full.
     const hasLongKey = i === 0 && everShows('copies') && everShows('values');
-    const wanted =
-      sizes.fontSize *
-      (hasLongKey ? longKey : ['disks', 'copies', 'preVote'].some(everShows) ? long : usual);
-    const box = placeCaption(member, center, sizes.lines, bounds, sizes);
+    const wanted = sizes.fontSize * (hasLongKey ? longKey : commonWidth);
+    const box = placeCaption(member, center, bounds, sizes);
     const anchor = box.x + box.alignment * box.width;
-    if (box.alignment === 0.5) {
+    if (box.isAbove !== undefined) {
       const isWider = hasLongKey || (i === 0 && everShows('disks'));
       const width = Math.min(isWider ? wanted : box.width, bounds.width);
-      return { ...box, x: anchor - width / 2, width };
+      return { ...box, x: anchor - box.alignment * width, width };
     }
     const width = Math.min(wanted, box.alignment === 1 ? anchor : bounds.width - anchor);
     return { ...box, x: anchor - box.alignment * width, width };
@@ -158,6 +164,9 @@ function getSizes(request: RingRequest) {
   const hasLowerCaptionsBeside = !isUpright || (count === 5 && width > 38 * fontSize);
   // In the narrowest layout, the controls in the upper corners push the ring down.
   const stageHeadroom = hasLowerCaptionsBeside || isLesson ? 0.3 : 1.4;
+  const hasSideTerminals = isUpright && request.hasSideTerminals === true;
+  const uprightIndexHeight = !isLesson || hasSideTerminals ? 36 : count > 3 ? 27 : 21;
+  const minIndexHeight = isUpright ? uprightIndexHeight : 21;
   const stageLines = height > 27 * fontSize ? 3 : 2;
   return {
     fontSize,
@@ -166,10 +175,12 @@ function getSizes(request: RingRequest) {
     hasUpperCaptionsBeside: !isUpright || isRoomy,
     isFirstCaptionBeside: !isUpright || isRoomy || request.terminalHeight !== undefined,
     hasLowerCaptionsBeside,
-    hasSideTerminals: isUpright && request.hasSideTerminals === true,
+    hasSideTerminals,
     headroom: fontSize * (isUpright ? (request.terminalHeight ?? stageHeadroom) : stageHeadroom),
     /** The lines of a caption for which the ring leaves room. */
     lines: isLesson ? 1 + countEntryRows(everShows, maxKeys) : stageLines,
+    /** A low picture needs that room for its wires and controls, so indexes borrow an unused line. */
+    hasIndexes: (!isLesson || everShowsLog(everShows)) && height > minIndexHeight * fontSize,
     margin: Math.min(fontSize, width / 55, height / 30),
     /** From a member's center to a caption beside it, which clears the handles. */
     offset: reach + 1.15 * fontSize,
@@ -181,10 +192,14 @@ function getSizes(request: RingRequest) {
   };
 }
 
+function getCaptionHeight({ lines, pitch, hasIndexes, fontSize }: Sizes): number {
+  return lines * pitch + (hasIndexes ? INDEX_HEIGHT * fontSize : 0);
+}
+
 /** The area that the members' centers may fill. */
 function getRingArea({ width, height }: Area, sizes: Sizes): Area {
-  const { isUpright, hasLowerCaptionsBeside, margin, reach, offset, fontSize, pitch } = sizes;
-  const stack = sizes.lines * pitch + 0.4 * fontSize;
+  const { isUpright, hasLowerCaptionsBeside, margin, reach, offset, fontSize } = sizes;
+  const stack = getCaptionHeight(sizes) + 0.4 * fontSize;
   const top = margin + sizes.headroom + reach + (sizes.isFirstCaptionBeside ? 0 : stack);
   const bottom = margin + reach + (hasLowerCaptionsBeside ? 0 : stack);
   const besideCaption = width / 2 - margin - offset - sizes.captionWidth;
@@ -196,15 +211,9 @@ function getRingArea({ width, height }: Area, sizes: Sizes): Area {
 }
 
 /** A caption is on the outside of the ring, where no wire runs. */
-function placeCaption(
-  { x, y }: Point,
-  center: Point,
-  lines: number,
-  bounds: Area,
-  sizes: Sizes,
-): CaptionArea {
+function placeCaption({ x, y }: Point, center: Point, bounds: Area, sizes: Sizes): CaptionArea {
   const { captionWidth: width, reach, offset, margin, fontSize } = sizes;
-  const height = lines * sizes.pitch;
+  const height = getCaptionHeight(sizes);
   const outwardX = Math.sign(Math.round(x - center.x));
   const outwardY = Math.sign(Math.round(y - center.y));
   const isUpperBeside = outwardX === 0 ? sizes.isFirstCaptionBeside : sizes.hasUpperCaptionsBeside;
@@ -225,5 +234,8 @@ function placeCaption(
   const top = isBelow ? y + distance : y - distance - height;
   const middle = x + (outwardY > 0 ? 0 : outwardX * reach);
   const left = Math.max(margin, Math.min(bounds.width - margin - width, middle - width / 2));
-  return { ...area(left, top, width, height), alignment: 0.5, isAbove: !isBelow };
+  // An upper caption that the edge has pushed inward keeps its words away from the wires.
+  const isPushed = outwardY <= 0 && left !== middle - width / 2;
+  const alignment = 0.5 + (isPushed ? 0.45 * outwardX : 0);
+  return { ...area(left, top, width, height), alignment, isAbove: !isBelow };
 }

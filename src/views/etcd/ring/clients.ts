@@ -1,5 +1,6 @@
 /** The ring's clients: terminals at the edge of the picture, each with its latest response. */
 
+import { pairs } from 'd3-array';
 import type { Size } from '../../../scenario/format/size';
 import type { ClientView } from '../../../sim/clients/etcdctl/types';
 import { type Area, area, areasOverlap, getCenter, type Point } from '../../../viz/geometry';
@@ -20,17 +21,28 @@ const MAX_PANEL_CLIENTS = 4;
 const LINE_HEIGHT = 1.35;
 const PADDING = 1.5;
 const FILE_HEIGHT = 3.8;
+/** In pixels: how far from the picture's edge a wire runs around a caption. */
+const WIRE_INSET = 2;
 
 /** Terminals that would cover a member show only one line of their response. */
-export function layoutClients(context: RingContext, obstacles: readonly Area[]) {
-  const full = placeClients(context, obstacles, false);
+export function layoutClients(
+  context: RingContext,
+  obstacles: readonly Area[],
+  captions: readonly Area[],
+) {
+  const full = placeClients(context, obstacles, captions, false);
   const coversMember = full.terminals.some((terminal) =>
     context.members.some((member) => areasOverlap(terminal, centerArea(member, 2 * context.reach))),
   );
-  return coversMember ? placeClients(context, obstacles, true) : full;
+  return coversMember ? placeClients(context, obstacles, captions, true) : full;
 }
 
-function placeClients(context: RingContext, obstacles: readonly Area[], isCrowded: boolean) {
+function placeClients(
+  context: RingContext,
+  obstacles: readonly Area[],
+  captions: readonly Area[],
+  isCrowded: boolean,
+) {
   const { show, fontSize, bounds, members, leases, everShows, isUpright } = context;
   const clients = listClients(context);
   const isBrief =
@@ -57,6 +69,8 @@ function placeClients(context: RingContext, obstacles: readonly Area[], isCrowde
   const terminals: Mark[] = [];
   const links: Mark[] = [];
   const files: Mark[] = [];
+  /** The last bends of wires. Messages move in straight lines, so a client's start and end there. */
+  const ports: (Area & { readonly key: string })[] = [];
   /** Small areas along the links that are drawn. */
   const linkAreas: Area[] = [];
   for (const client of clients) {
@@ -126,12 +140,16 @@ function placeClients(context: RingContext, obstacles: readonly Area[], isCrowde
 
     const target = findTarget(-1);
     if (target && (!show.has('details') || client.operations.at(-1)?.outcome === 'waiting')) {
-      linkAreas.push(...sampleLine(getCenter(box), target));
+      const others = captions.filter((_, i) => members[i] !== target);
+      const route = routeWire(context, getCenter(box), target, others);
+      const port = route.at(-2);
+      if (port && route.length > 2) ports.push({ key: client.id, ...centerArea(port, 1) });
+      linkAreas.push(...pairs(route, sampleLine).flat());
       links.push(
         createLinkMark(
           {
             id: `${client.id} link`,
-            route: [getCenter(box), target],
+            route,
             state: isDead ? 'unused' : 'healthy',
           },
           Math.min(fontSize, 14),
@@ -140,7 +158,24 @@ function placeClients(context: RingContext, obstacles: readonly Area[], isCrowde
     }
     if (hasFile && show.has('file')) files.push(layoutFile(context, client, box, isRight));
   }
-  return { terminals, links, linkAreas, files };
+  return { terminals, links, linkAreas, files, ports };
+}
+
+/** A wire that would cross another member's caption goes around it, along the picture's edge. */
+function routeWire(
+  { bounds, center, isUpright }: RingContext,
+  start: Point,
+  target: Point,
+  captions: readonly Area[],
+): Point[] {
+  const straight = [start, target];
+  // Only an upright ring leaves a terminal no place with a clear line.
+  if (!isUpright) return straight;
+  const x = start.x < center.x ? WIRE_INSET : bounds.width - WIRE_INSET;
+  const around = [start, { x, y: start.y }, { x, y: target.y }, target];
+  const isClear = (route: Point[]) => countCollisions(route, captions) === 0;
+  const isOnSameSide = (start.x - center.x) * (target.x - center.x) > 0;
+  return !isClear(straight) && isOnSameSide && isClear(around) ? around : straight;
 }
 
 /** A lesson's clients appear with their first request, and later ones avoid earlier ones. */
@@ -194,8 +229,8 @@ function findSlot(
     if (show.has('details')) return 1_000 * overlap + getDistance(getCenter(slot), target);
     const from = { x: slot.x + width / 2, y: slot.y + 1.5 * fontSize };
     const crossings =
-      sampleLine(from, target).filter((step) => others.some((other) => areasOverlap(other, step)))
-        .length + wires.filter((step) => areasOverlap(step, padded)).length;
+      countCollisions([from, target], others) +
+      wires.filter((step) => areasOverlap(step, padded)).length;
     // Messages need some distance to travel. Among equals, the right side is nearer to the question.
     return (
       20 * overlap +
@@ -213,6 +248,13 @@ export function sampleLine(from: Point, to: Point): Area[] {
   return Array.from({ length: 15 }, (_, i) =>
     centerArea(getPointBetween(from, to, (i + 1) / 16), 8),
   );
+}
+
+/** How many of the samples along a route touch an obstacle. */
+export function countCollisions(route: readonly Point[], obstacles: readonly Area[]): number {
+  return pairs(route, sampleLine)
+    .flat()
+    .filter((step) => obstacles.some((box) => areasOverlap(box, step))).length;
 }
 
 function measureOverlap(a: Area, b: Area): number {

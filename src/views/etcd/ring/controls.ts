@@ -17,7 +17,8 @@ import type { Mark } from '../../../viz/marks';
 import { measureText } from '../../../viz/text';
 import { getLeaders, getShownName, isCutOff, type RaftWorld } from '../raftWorld';
 import { describeLatest } from './clients';
-import type { RingContext } from './ringContext';
+import type { FreeSpace } from './freeSpace';
+import { isSparse, type RingContext } from './ringContext';
 import { createWriteAction, findViewer } from './viewerActions';
 
 /** The key of the button that shows scissors on every link between members. */
@@ -28,6 +29,30 @@ const REPAIR_PLACES = [1, 0, 0.9, 0.1, 0.8, 0.2, 0.7, 0.3, 0.6, 0.4, 0.5];
 
 const layoutButton = memoizeByValue(createButtonHandle);
 const layoutSlider = memoizeByValue(createSliderHandle);
+
+/** Places the buttons and the slider, and the viewer's terminal below its button. */
+export function placeControls(
+  context: RingContext,
+  margin: number,
+  space: FreeSpace,
+): { controls: Mark[]; viewer: Mark[] } {
+  const writeButtons = space.placeFirst(listWriteButtons(context, margin));
+  const controls = [
+    ...writeButtons,
+    ...(isSparse(context) ? [] : space.placeFirst(listTimeoutSliders(context, margin))),
+    ...(canCutOneWire(context)
+      ? space.placeFirst(listWireButtons(context, margin, context.isChoosingWire === true))
+      : []),
+  ];
+  const viewer = writeButtons.flatMap((button) =>
+    space.placeFirst(listViewerTerminals(context, button)),
+  );
+  return { controls, viewer };
+}
+
+export function canCutOneWire(context: RingContext): boolean {
+  return context.canCut === true && context.members.length > 1 && !isSparse(context);
+}
 
 /** A client does not know that its leader is cut off, so it tries that member before another. */
 function findWriteTarget(world: RaftWorld): MemberView | undefined {
@@ -43,7 +68,7 @@ function findWriteTarget(world: RaftWorld): MemberView | undefined {
   return cutOffLeader ?? getLeaders(world)[0] ?? running[0] ?? members[0];
 }
 
-export function listWriteButtons({ world, texts, fontSize }: RingContext, margin: number): Mark[] {
+function listWriteButtons({ world, texts, fontSize }: RingContext, margin: number): Mark[] {
   const target = findWriteTarget(world);
   // An action can name only the members that the scenario declares.
   const member = target?.givenName ? 'leader' : (target?.name ?? '');
@@ -54,7 +79,7 @@ export function listWriteButtons({ world, texts, fontSize }: RingContext, margin
 }
 
 /** Each option is labeled with the range of the randomized election timeout, such as 1 to 2 s. */
-export function* listTimeoutSliders(context: RingContext, margin: number): Generator<Mark> {
+function* listTimeoutSliders(context: RingContext, margin: number): Generator<Mark> {
   const { members, bounds, fontSize, texts } = context;
   const current = members[0]?.electionTimeout ?? SECOND;
   const values = [...new Set([...ELECTION_TIMEOUTS, current])].sort((a, b) => a - b);
@@ -78,7 +103,7 @@ export function* listTimeoutSliders(context: RingContext, margin: number): Gener
   }
 }
 
-export function* listWireButtons(
+function* listWireButtons(
   { bounds, fontSize, texts }: RingContext,
   margin: number,
   isSolid: boolean,
@@ -121,7 +146,7 @@ export function* listRepairButtons(
 }
 
 /** The user's own terminal is next to the button that writes, whichever member it talks to. */
-export function* listViewerTerminals(context: RingContext, button: Area): Generator<Mark> {
+function* listViewerTerminals(context: RingContext, button: Area): Generator<Mark> {
   const { world, fontSize } = context;
   const client = findViewer(world);
   const operation = client?.operations.at(-1);

@@ -41,7 +41,7 @@ function listSides({ world, members }: RingContext): (readonly PlacedMember[])[]
 }
 
 /** Where a side's count may be, as shares of the picture's width and height. */
-const GRID = range(0.01, 1, 0.098);
+const GRID = { across: range(0.01, 1, 0.098), down: range(0.01, 1, 0.049) };
 
 /** Says whether a side has a quorum, at the usual place if that is on its side, or else near it. */
 function layoutCount(
@@ -78,14 +78,11 @@ function layoutCount(
   const label = (text: string) => createLabelMark({ ...look, text }, center, fontSize);
   const counts = (countsOverWires(context, borders) ? [short] : [full, short]).map(label);
   const centers = side.map(({ x, y }) => ({ x, y }));
+  const findBox = (size: Size) => findCountPlace(size, centers, borders, bounds, [...space.taken]);
+  // A count gives up its margin before its words.
   const findPlace = (width: number, height: number) =>
-    findCountPlace(
-      { width: width + fontSize, height: height + fontSize / 2 },
-      centers,
-      borders,
-      bounds,
-      [...space.taken],
-    );
+    findBox({ width: width + fontSize, height: height + fontSize / 2 }) ??
+    (isStage ? findBox({ width, height }) : undefined);
   const moveTo = (mark: Mark, at: Point): Mark => ({
     ...mark,
     ...centerArea(at, mark.width, mark.height),
@@ -175,7 +172,9 @@ const findCountPlace = memoizeByValue(
 
 /** The places of the grid, those nearest to the side's members first. */
 function listPlaces(size: Size, side: readonly Point[], bounds: Area): Area[] {
-  const places = cross(GRID, GRID, (across, down) => toPlace(size, bounds, across, down));
+  const places = cross(GRID.across, GRID.down, (across, down) =>
+    toPlace(size, bounds, across, down),
+  );
   return sort(places, (box) =>
     Math.max(...side.map((member) => getDistance(getCenter(box), member))),
   );

@@ -1,19 +1,17 @@
-/** Which of a member's entries a lesson shows: the end of its log, values by key, or a leased key. */
+/** Which of a member's entries the ring shows: the end of its log, values by key, or a leased key. */
 
 import type { LogCell, MemberView } from '../../../sim/control-plane/etcd/viewTypes';
+import type { LogEntryItem } from '../../../viz/kit/member';
 import { measureText, truncateText } from '../../../viz/text';
+import { type LogEntry, measureLogCell } from '../logCell';
 import type { RaftWorld } from '../raftWorld';
+import { measureLogEnd } from './captionLines';
 import type { RingContext, RingInput } from './ringContext';
+import { isNamedEntry, listShownEntries } from './routineEntries';
 
 export const MAX_KEYS = 2;
 const MAX_LOG_WRITES = 2;
-
-export interface Entry {
-  readonly text: string;
-  readonly isCommitted: boolean;
-  /** Absent for a key of the store. */
-  readonly cell?: LogCell;
-}
+const MAX_STAGE_ENTRIES = 4;
 
 /** The entries of a member's log that the lesson's clients have written. */
 function listWrites({ world, show }: RingInput, member: MemberView): LogCell[] {
@@ -55,50 +53,83 @@ export function shortenKey(text: string, fontSize: number, width: number): strin
   return truncateText(short, fontSize, width, 'mono');
 }
 
-export function listEntryRows(context: RingContext, member: MemberView): Entry[][] {
-  const { show, world, texts, leases, isUpright } = context;
-  // In a log, an entry is committed once this member knows that it is.
-  const toOwnEntry = (cell: LogCell, text: string) => ({
-    cell,
-    text,
-    isCommitted: cell.index <= member.commit,
+export function listLogEnd(context: RingContext, member: MemberView, width: number): LogEntry[] {
+  const { show, texts, fontSize } = context;
+  const entries = listShownCells(context, member).map((cell) => {
+    const { index, term, label } = cell;
+    const entry = { ...describeCell(context, member, cell), index, term, write: '' };
+    if (show.has('details') && !isNamedEntry(cell)) return entry;
+    const room = width - measureLogCell(entry, fontSize) - fontSize / 2;
+    return { ...entry, write: shortenKey(label, fontSize, room) };
   });
-  if (show.has('leases')) {
-    const [first] = Object.values(leases?.byMember ?? {}).flat();
-    const keys = leases?.byMember[member.name]?.find(({ id }) => id === first?.id)?.keys ?? [];
-    return [keys.slice(0, 1).map((text) => ({ text, isCommitted: true }))];
-  }
+  if (!show.has('empty')) return entries;
+  const named = entries.map((entry) => ({ ...entry, write: entry.write || texts.figure.empty }));
+  return measureLogEnd(named, fontSize) <= width ? named : entries;
+}
+
+function listShownCells(context: RingContext, member: MemberView): readonly LogCell[] {
+  const { show } = context;
+  if (show.has('details')) return listShownEntries(context, member).slice(-MAX_STAGE_ENTRIES);
+  if (show.has('leases') || showsKeys(context)) return [];
   const writes = listWrites(context, member);
-  const toEntry = (cell: LogCell, text = cell.label) => ({
-    cell,
-    text,
-    isCommitted: isCommittedAnywhere(cell, world),
-  });
-  if (showsKeys(context)) {
-    // For the latest keys: the committed value, and any uncommitted one after it.
-    return listWrittenKeys(context, member)
-      .slice(-(context.maxKeys ?? MAX_KEYS))
-      .map((key) => {
-        const versions = writes.filter((cell) => getKey(cell) === key).map((cell) => toEntry(cell));
-        const committed = versions.filter(({ isCommitted }) => isCommitted).slice(-1);
-        return [...committed, ...versions.filter(({ isCommitted }) => !isCommitted)].slice(-2);
-      });
-  }
-  if (show.has('logs') || show.has('values')) {
-    const toLogEntry = show.has('logs') ? toOwnEntry : toEntry;
-    return [writes.slice(-MAX_LOG_WRITES).map((cell) => toLogEntry(cell, cell.label))];
-  }
+  if (show.has('logs') || show.has('values')) return writes.slice(-MAX_LOG_WRITES);
   const latest = writes.at(-1);
   if (!show.has('entries') || latest === undefined) return [];
   const empty = member.log.find(({ kind, index }) => kind === 'empty' && index > latest.index);
-  const formatTerm = (term: number) => (isUpright ? `T${term}` : texts.figure.term(term));
-  // Next to a disk the term is omitted, so that the two texts can be compared.
-  return [latest, ...(show.has('empty') && empty ? [empty] : [])].map((cell) => [
-    toEntry(
-      cell,
-      `${cell.label || texts.figure.empty}${show.has('disks') ? '' : ` ${formatTerm(cell.term)}`}`,
-    ),
-  ]);
+  return show.has('empty') && empty ? [latest, empty] : [latest];
+}
+
+function describeCell(
+  { show, texts, world }: RingContext,
+  { id, name, status, commit }: MemberView,
+  cell: LogCell,
+): Pick<LogEntry, 'id' | 'label' | 'state' | 'isLost'> {
+  const { index, term, label } = cell;
+  // In a log, an entry is committed once this member knows that it is.
+  const isOwnView = show.has('details') || (show.has('logs') && !show.has('copies'));
+  const isCommitted = isOwnView ? index <= commit : isCommittedAnywhere(cell, world);
+  // With `entries`, the lesson is about which of a stopped member's entries were committed.
+  const isInactive = status === 'stopped' && !show.has('entries');
+  return {
+    id: `${id}/${index}`,
+    label: `${texts.entry(name, index, term, isCommitted)}${label && `, ${label}`}`,
+    state: isInactive ? 'inactive' : isCommitted ? 'committed' : 'uncommitted',
+    isLost: show.has('entries') && isLost(cell, world),
+  };
+}
+
+/** A row for each of the latest keys: the committed value, and any uncommitted one after it. */
+export function listValues(
+  context: RingContext,
+  member: MemberView,
+  width: number,
+): LogEntryItem[][] {
+  const { show, world, leases, fontSize, maxKeys = MAX_KEYS } = context;
+  const { id, name, status } = member;
+  const shorten = (text: string) => shortenKey(text, fontSize, width - fontSize);
+  if (show.has('leases')) {
+    const [first] = Object.values(leases?.byMember ?? {}).flat();
+    const [key] = leases?.byMember[name]?.find((lease) => lease.id === first?.id)?.keys ?? [];
+    if (key === undefined) return [];
+    const state = status === 'stopped' ? 'inactive' : 'committed';
+    const label = `${name}, ${key}`;
+    return [[{ id: `${id} entry 0 0`, entity: id, label, text: shorten(key), state }]];
+  }
+  if (!showsKeys(context)) return [];
+  const writes = listWrites(context, member);
+  const keys = listWrittenKeys(context, member).slice(-maxKeys);
+  return keys.map((key, row) => {
+    const versions = writes.filter((cell) => getKey(cell) === key);
+    const committed = versions.filter((cell) => isCommittedAnywhere(cell, world));
+    const uncommitted = versions.filter((cell) => !committed.includes(cell));
+    return [...committed.slice(-1), ...uncommitted].slice(-2).map((cell, column) => ({
+      ...describeCell(context, member, cell),
+      ...(show.has('zones') && { layer: 'values' }),
+      id: `${id} entry ${row} ${column}`,
+      entity: `${id}/${cell.index}`,
+      text: shorten(cell.label),
+    }));
+  });
 }
 
 /** Any member's knowledge counts, because a restarted member has to learn the commit index again. */

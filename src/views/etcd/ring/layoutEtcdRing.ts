@@ -1,6 +1,6 @@
 /**
  * The ring of etcd members: links, a partition's border, members with captions and handles, and
- * messages. A live picture and a lesson each add their own parts around it.
+ * messages. The stage shows every layer, and a lesson those of its step.
  *
  * A dropped message ends at the partition's border. Very many messages become arrowheads, and then
  * a count. With tries and users, a log shows only the viewer's own writes. With tries, a process
@@ -13,7 +13,8 @@ import { type Area, areasOverlap, type Point } from '../../../viz/geometry';
 import { assignLayer, type Mark } from '../../../viz/marks';
 import { centerArea } from '../../hosts/ringGeometry';
 import { arrangeRing } from './arrangeRing';
-import { layoutCaption } from './captions';
+import { coverWires, layoutCaption } from './captionLines';
+import { describeCaption } from './captions';
 import { sampleLine } from './clients';
 import {
   getCore,
@@ -22,14 +23,12 @@ import {
   layoutHostHandles,
   layoutWireHandles,
 } from './hostHandles';
-import { layoutLessonCaption } from './lessonCaptions';
-import { layoutLessonParts } from './lessonParts';
 import { layoutLinks } from './links';
 import { layoutMember } from './members';
 import { layoutMessages } from './messages';
 import { findBorderCrossing, findBorders, layoutBorders, listCutLines } from './partition';
 import type { RingInput } from './ringContext';
-import { layoutStageParts } from './stageParts';
+import { layoutParts } from './ringParts';
 
 /** `details` adds every member's role and activity, and labels on important messages. */
 const STAGE_LAYERS: ReadonlySet<string> = new Set(['members', 'timers', 'clients', 'details']);
@@ -61,7 +60,8 @@ export function layoutRing(input: RingInput) {
   const ring = { hosts, network, texts: texts.handles, fontSize: handleSize };
   const allCaptions = members.flatMap((member) => {
     const box = captionAreas[context.members.indexOf(member)];
-    return box ? (isStage ? layoutCaption : layoutLessonCaption)(context, member, box) : [];
+    if (box === undefined) return [];
+    return layoutRingCaption(describeCaption(context, member, box.width), box, { fontSize, texts });
   });
   const handles = layoutOuterHandles(ring, reach, center, axes);
   const cores = isStage ? handles.map(getCore) : [];
@@ -69,9 +69,9 @@ export function layoutRing(input: RingInput) {
   const diameter = 2 * reach;
   const discs = members.map((member) => ({ key: member.id, ...centerArea(member, diameter) }));
   const borders = findBorders(members, world.network, bounds);
-  const borderMarks = layoutBorders(borders, texts.partition, fontSize);
+  const borderMarks = layoutBorders(borders, texts.partition, fontSize, captions);
   const core = { discs, handles, captions, borders, borderName: borderMarks.slice(1) };
-  const parts = (isStage ? layoutStageParts : layoutLessonParts)(arrangement, core);
+  const parts = layoutParts(arrangement, core);
   const dials = members.map((member) => centerArea(member, Math.max(size, 0.8 * diameter)));
   const cuts = listCutLines(borders, fontSize).flatMap((line) => pairs(line, sampleLine).flat());
   // Only an opened ring is so tight that a message's words hide a dial or the border.
@@ -92,7 +92,7 @@ export function layoutRing(input: RingInput) {
     ...messages.trails,
     ...assignLayer('members', [
       ...members.map((member) => layoutMember(context, member)),
-      ...captions,
+      ...coverWires(captions, parts.linkAreas),
       ...handles,
       ...layoutWireHandles(ring, (link) => input.isChoosingWire || link === input.selection),
     ]),
@@ -105,6 +105,10 @@ export function layoutRing(input: RingInput) {
     x === 0 && y === 0 ? item : { ...item, x: item.x + x, y: item.y + y };
   return { marks: marks.map(move), members: members.map(move), r: reach };
 }
+
+const layoutRingCaption = memoizeByValue((...input: Parameters<typeof layoutCaption>) =>
+  assignLayer('members', layoutCaption(...input)),
+);
 
 const layoutRingLinks = memoizeByValue(layoutLinks);
 

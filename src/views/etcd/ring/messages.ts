@@ -33,7 +33,7 @@ const MAX_MESSAGES_PER_LINK = 60;
 const MAX_PANEL_LABELS = 6;
 const ROUTINE_OPACITY = 0.4;
 /** Where an arrived message may rest, as fractions of its route. The best is first. */
-const RESTING_PLACES = [0.6, 0.5, 0.4, 0.7, 0.3];
+const RESTING_PLACES = [0.5, 0.6, 0.4, 0.7, 0.3];
 /** In font sizes: how far it may move sideways, and still touch its wire. */
 const RESTING_SHIFTS = [0, -1.5, 1.5];
 
@@ -129,19 +129,26 @@ function getWireKey({ from, to }: FlightView): string {
   return [from, to].sort().join();
 }
 
+/** Where a message can rest on its wire, the best first. */
+export function listRestingPlaces(
+  route: Route,
+  fontSize: number,
+): ReturnType<typeof getRoutePosition>[] {
+  return RESTING_SHIFTS.flatMap((shift) =>
+    RESTING_PLACES.map((share) => {
+      const at = getRoutePosition(route, share);
+      return { ...at, x: at.x + shift * fontSize };
+    }),
+  );
+}
+
 function listRestingTags(context: RingContext, { flight, route }: PlacedFlight): Mark[] {
   const text = getMessageLabel(context, flight);
   // Shortened words would say less than the terminal and the log do by now.
   if (text === '' || text.includes('…')) return [];
   const item = { ...describeFlight(flight, true), id: `${flight.id} words`, text };
-  const places = RESTING_SHIFTS.flatMap((shift) =>
-    RESTING_PLACES.map((share) => {
-      const at = getRoutePosition(route, share);
-      return { ...at, x: at.x + shift * context.fontSize };
-    }),
-  );
   const message = { ...item, kind: getKind(flight), tone: getTone(flight) };
-  return places
+  return listRestingPlaces(route, context.fontSize)
     .map((at) => createMessageMark(message, at, context.fontSize))
     .filter((tag) => containsArea(context.bounds, tag));
 }

@@ -1,13 +1,14 @@
 /** The stage's ring: where its hosts are, and the red borders of a partition between them. */
 
 import { greatest, least, pairs } from 'd3-array';
-import { type Area, area, getCenter, type Point } from '../../../viz/geometry';
+import { type Area, area, areasOverlap, getCenter, type Point } from '../../../viz/geometry';
 import { createFrameMark } from '../../../viz/kit/component';
 import { createKitMark } from '../../../viz/kit/kitMark';
 import { buildPolyline } from '../../../viz/kit/paths';
 import { createTagMark, measureTag } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
 import {
+  centerArea,
   findSegmentCrossing,
   getDistance,
   getPointBetween,
@@ -77,22 +78,37 @@ function moveToward(from: Point, to: Point, distance: number): Point {
   return getPointBetween(from, to, distance / (getDistance(from, to) || 1));
 }
 
-/** The part of a border that is drawn: it crosses the wires, and ends `overhang` beyond them. */
-function getCutLine([entry, first, second, exit]: Border, overhang: number): Point[] {
-  // A ring of two has one wire, and both gates are on it.
-  if (getDistance(first, second) < 1)
-    return [entry, exit].map((end) => moveToward(first, end, overhang));
-  return [moveToward(first, second, -overhang), moveToward(second, first, -overhang)];
-}
+/** In font sizes: how far a drawn border goes beyond the wires that it crosses, the best first. */
+const OVERHANGS = [0.9, 0.5, 0.2];
 
-/** The lines that `layoutBorders` draws. */
-export function listCutLines(borders: readonly Border[], fontSize: number): Point[][] {
-  return borders.map((border) => getCutLine(border, 0.9 * fontSize));
+/** The lines that `layoutBorders` draws. They end sooner where they would touch `words`. */
+export function listCutLines(
+  borders: readonly Border[],
+  fontSize: number,
+  words: readonly Area[] = [],
+): Point[][] {
+  function findEnd(gate: Point, toward: Point, direction: number): Point {
+    const ends = OVERHANGS.map((length) => moveToward(gate, toward, direction * length * fontSize));
+    const isFree = (end: Point) =>
+      !words.some((word) => areasOverlap(word, centerArea(end, fontSize)));
+    return ends.find(isFree) ?? gate;
+  }
+  return borders.map(([entry, first, second, exit]) =>
+    // A ring of two has one wire, and both gates are on it.
+    getDistance(first, second) < 1
+      ? [findEnd(first, entry, 1), findEnd(first, exit, 1)]
+      : [findEnd(first, second, -1), findEnd(second, first, -1)],
+  );
 }
 
 /** The red lines as one mark, and then their name. */
-export function layoutBorders(borders: readonly Border[], text: string, fontSize: number): Mark[] {
-  const lines = listCutLines(borders, fontSize);
+export function layoutBorders(
+  borders: readonly Border[],
+  text: string,
+  fontSize: number,
+  words: readonly Area[] = [],
+): Mark[] {
+  const lines = listCutLines(borders, fontSize, words);
   const lowestEnd = greatest(lines.flat(), ({ x, y }) => y - x / 100);
   if (lowestEnd === undefined) return [];
   const path = lines.map((ends) => buildPolyline(ends)).join('');

@@ -6,13 +6,11 @@ import type { Lang } from '../../../i18n/text';
 import type { LinkView } from '../../../sim/base/network/types';
 import type { LeasesView } from '../../../sim/cluster/inspection/etcd/storeViews';
 import type { MemberView } from '../../../sim/control-plane/etcd/viewTypes';
-import type { Area, Point } from '../../../viz/geometry';
-import type { Mark } from '../../../viz/marks';
+import type { Point } from '../../../viz/geometry';
 import { getPointBetween } from '../../hosts/ringGeometry';
 import type { UsersVerdict } from '../../map/usersLine';
 import type { RaftTexts } from '../raftTexts';
 import type { RaftWorld } from '../raftWorld';
-import type { Border } from './partition';
 
 type Remark = keyof RaftTexts['remarks'];
 
@@ -95,26 +93,6 @@ export interface RingContext extends RingInput, RingGeometry, Pick<RingRequest, 
   readonly areSeparated?: (a: Point, b: Point) => boolean;
 }
 
-/** What every ring has, which the parts around it must avoid. */
-export interface RingCore {
-  readonly discs: readonly Area[];
-  readonly handles: readonly Mark[];
-  readonly captions: readonly Mark[];
-  readonly borders: readonly Border[];
-  /** The tag that names a partition, to be drawn if its place is free. */
-  readonly borderName: readonly Mark[];
-}
-
-export interface RingParts {
-  /** These three are below the links, below the members, and above them. */
-  readonly background: readonly Mark[];
-  readonly wires: readonly Mark[];
-  readonly foreground: readonly Mark[];
-  /** Where messages start and end, besides the members. */
-  readonly ends: readonly (Area & { readonly key: string })[];
-  readonly counts: readonly Mark[];
-}
-
 const MEMBERSHIP_SLOTS = 4;
 
 /** A plain ring in a Kubernetes cluster hides the settings and Kubernetes' own writes. */
@@ -136,9 +114,13 @@ export function countEntryRows(everShows: RingContext['everShows'], maxKeys = 1)
   return [
     ['values', 'logs', 'entries', 'leases'].some(everShows),
     ((everShows('copies') && !everShows('zones')) || maxKeys > 1) && everShows('values'),
-    everShows('empty'),
     everShows('disks'),
   ].filter(Boolean).length;
+}
+
+/** Whether a lesson's caption can have a log, which needs room for its indexes. */
+export function everShowsLog(everShows: RingContext['everShows']): boolean {
+  return !everShows('copies') && ['values', 'logs', 'entries'].some(everShows);
 }
 
 /** With the layer `distances`, a member is as far from the first as its link is slow. */

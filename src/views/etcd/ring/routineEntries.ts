@@ -7,7 +7,7 @@ import type { LogCell, MemberView } from '../../../sim/control-plane/etcd/viewTy
 import { findReplication, getLeaders } from '../raftWorld';
 import { isSparse, type RingContext } from './ringContext';
 
-/** A write such as `x=1` is shown as it is, and any other entry by its index. */
+/** A write such as `x=1` is named in its cell. A longer one would crowd out the other entries. */
 const SHORT_WRITE = /^.{1,5}$/;
 
 export function isNamedEntry({ label, isFollowed }: LogCell): boolean {

@@ -3,12 +3,12 @@
  * member that got the latest request. The arrow bends at most once, to avoid other shapes.
  */
 
-import { least, pairs } from 'd3-array';
-import { type Area, areasOverlap, getCenter, type Point } from '../../../viz/geometry';
+import { least } from 'd3-array';
+import { type Area, getCenter, type Point } from '../../../viz/geometry';
 import { createArrowMark } from '../../../viz/kit/link';
 import type { Mark } from '../../../viz/marks';
 import { centerArea, getDistance, getPointBetween } from '../../hosts/ringGeometry';
-import { sampleLine } from './clients';
+import { countCollisions } from './clients';
 import type { RingContext } from './ringContext';
 
 interface ViewerWire {
@@ -37,14 +37,10 @@ export function layoutViewerWire(
     const tip = getPointBetween(target, bend, reach / Math.max(reach, getDistance(target, bend)));
     return bend === start ? [start, tip] : [start, bend, tip];
   };
-  const countCollisions = (bend: Point): number =>
-    pairs(getRoute(bend), sampleLine)
-      .flat()
-      .filter((step) => avoided.some((box) => areasOverlap(box, step))).length;
   const bends = [start, { x: gap.x, y: start.y }, gap, center].filter(
     (point) => point.x >= start.x && getDistance(point, target) > reach,
   );
-  const bend = least(bends, countCollisions) ?? start;
+  const bend = least(bends, (point) => countCollisions(getRoute(point), avoided)) ?? start;
 
   const isWaiting = operation.outcome === 'waiting';
   const arrow = createArrowMark(

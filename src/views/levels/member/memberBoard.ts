@@ -10,25 +10,19 @@ import type {
   PendingQuorum,
   PendingVote,
 } from '../../../sim/control-plane/etcd/raft/takenOver';
-import {
-  type Area,
-  area,
-  containsArea,
-  getCenter,
-  insetArea,
-  type Point,
-} from '../../../viz/geometry';
+import { type Area, area, getCenter, insetArea, type Point } from '../../../viz/geometry';
 import { createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createMessageMark, measureMessage } from '../../../viz/kit/message';
 import type { Mark } from '../../../viz/marks';
+import { createFreeSpace } from '../../etcd/ring/freeSpace';
 import { centerArea } from '../../hosts/ringGeometry';
 import { asMoveTarget, createMoveHandle, type MoveItem } from '../moveHandles';
 import type { Board, BoardInput } from '../roleView';
 import { CLIENTS_KEY, layoutRaftStage } from './raftLayout';
 import { chooseShownData, toBoardScene } from './raftScene';
 import { createRaftStage, type RaftStage } from './raftStage';
-import { findFree, toMessageKey } from './raftWires';
+import { toMessageKey } from './raftWires';
 
 /** The distance from the edge of a shape to the center of the handle beside it. */
 const HANDLE_GAP = 27;
@@ -132,11 +126,10 @@ function chooseFree(
   candidates: readonly Mark[],
   marks: readonly Mark[],
 ): Mark {
-  const inside = candidates.filter((mark) => containsArea(bounds, mark));
   const worded = marks
     .filter(({ texts }) => texts?.length)
     .map((mark) => insetArea(mark, -CLEARANCE, 0));
-  return findFree(inside, worded) ?? (candidates[0] as Mark);
+  return candidates.find(createFreeSpace(bounds, worded).isFree) ?? (candidates[0] as Mark);
 }
 
 /** A vote depends on the last entries alone. A level that draws no logs gets no outline. */

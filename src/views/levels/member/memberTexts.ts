@@ -17,7 +17,7 @@ const en = {
   ballot: 'Your vote',
   ballotLabel: 'Drag it to the candidate. With its own vote, it needs a majority.',
   hiddenEntryLabel: 'A candidate only tells you the index and the term of its last entry.',
-  empty: 'none',
+  empty: 'no write',
   emptyLabel: (name: string) => `${name} has stored no write.`,
   tally: {
     commit: (count: number, total: number) => `${count} of ${total} have it`,
@@ -93,7 +93,7 @@ const en = {
   entryLabel: (index: number, term: number, isCommitted: boolean) =>
     `Entry ${index}, from the leader of term ${term}. It is ${isCommitted ? 'known' : 'not known'} to be committed.`,
   index: 'index',
-  logsLegend: 'Cells show terms. Dashed: maybe committed.',
+  logsLegend: 'T: term. Dashed: maybe committed.',
   twoLeaders: 'two leaders',
   waiting: 'waiting',
   /** The last line of the clients' terminal. `answer` is `OK`, or what a read has returned. */
@@ -153,7 +153,7 @@ const ko: typeof en = {
   ballot: '내 표',
   ballotLabel: '후보에게 끌어다 주세요. 후보는 자기 표를 합쳐 과반수를 얻어야 해요.',
   hiddenEntryLabel: '후보는 마지막 엔트리의 인덱스와 임기만 알려 줘요.',
-  empty: '없음',
+  empty: '쓰기 없음',
   emptyLabel: (name) => `${name} 멤버는 저장한 쓰기가 없어요.`,
   tally: {
     commit: (count, total) => `${total}개 중 ${count}개 저장`,
@@ -221,7 +221,7 @@ const ko: typeof en = {
   entryLabel: (index, term, isCommitted) =>
     `임기 ${term}의 리더가 만든 ${index}번 엔트리예요. ${isCommitted ? '커밋된 것을 알아요' : '커밋됐는지 몰라요'}.`,
   index: '인덱스',
-  logsLegend: '칸의 숫자는 임기, 점선은 커밋 여부 모름',
+  logsLegend: 'T는 임기, 점선은 커밋 여부 모름',
   twoLeaders: '리더 2개',
   waiting: '대기 중',
   results: {

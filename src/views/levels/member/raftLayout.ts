@@ -4,18 +4,17 @@
  */
 
 import { getCenter } from '../../../viz/geometry';
-import { createLabelMark } from '../../../viz/kit/label';
 import { createLinkMark } from '../../../viz/kit/link';
 import type { Mark } from '../../../viz/marks';
 import {
+  type Activity,
   CAPTION_LINE_HEIGHT,
+  type Caption,
   type CaptionArea,
-  type CaptionStyle,
-  layoutLogEnd,
-  layoutRole,
-  stackLines,
+  coverWires,
+  layoutCaption,
 } from '../../etcd/ring/captionLines';
-import { createTerminal } from '../../etcd/ring/clients';
+import { createTerminal, sampleLine } from '../../etcd/ring/clients';
 import { createDial, createRingMember } from '../../etcd/ring/members';
 import { describeEntry, describeSceneMember, layoutLogs } from './raftLogs';
 import { findLastWrite, isHarmed } from './raftScene';
@@ -38,7 +37,7 @@ export function layoutRaftStage(stage: RaftStage, isStudents: boolean): Mark[] {
     state: findShownRequest(stage)?.member === scene.you ? 'healthy' : 'unused',
   });
   return [
-    ...layoutWires(stage),
+    ...layoutWires(stage, fixedMarks),
     clientLink,
     ...fixedMarks,
     ...layoutWireMessages(stage, fixedMarks),
@@ -53,19 +52,21 @@ function layoutMember(stage: RaftStage, member: StagedMember, isStudents: boolea
   const cylinder = createRingMember(stage, item, member, createDial(stage, isOwn));
   const box = isOwn ? widenOwnCaption(stage, member.caption) : member.caption;
   const ownTitle = `${isStudents ? texts.you : 'etcd'}: ${texts.roles[role]}`;
-  const facts = {
-    ...{ id: `role/${name}`, term, appearance: item.appearance, tone: item.tone },
-    status: role === 'down' ? 'stopped' : 'running',
-    title: isOwn ? ownTitle : role === 'unknown' ? texts.roles.unknown : undefined,
-    hidesTerm: role === 'unknown' || role === 'down',
-  } as const;
-  const style = { fontSize, texts: ringTexts, width: box.width };
-  const lines = [
-    layoutRole(facts, style),
-    layoutLastWrite(stage, member, style),
-    isOwn ? layoutTally(stage) : [],
-  ].filter((line) => line.length > 0);
-  return [cylinder, ...stackLines(lines, box, fontSize)];
+  const write = stage.shownData === 'values' ? findLastWrite(member.log) : undefined;
+  const caption: Caption = {
+    id: `role/${name}`,
+    role: {
+      appearance: item.appearance,
+      tone: item.tone,
+      title: isOwn ? ownTitle : role === 'unknown' ? texts.roles.unknown : undefined,
+      term: role === 'unknown' || role === 'down' ? null : term,
+    },
+    log: write ? [{ ...describeEntry(stage, member, write), id: `value/${name}` }] : [],
+    activity: describeActivity(stage, member),
+  };
+  const wires = stage.members.flatMap((other) => sampleLine(member, other));
+  const words = layoutCaption(caption, box, { fontSize, texts: ringTexts });
+  return [cylinder, ...coverWires(words, wires)];
 }
 
 /** The played member's caption may reach the ring's edge, and has a line more for the tally. */
@@ -75,26 +76,24 @@ function widenOwnCaption({ bounds, fontSize, reach }: RaftStage, box: CaptionAre
   return {
     ...box,
     x,
+    y: Math.max(0, box.y - fontSize / 2),
     width: bounds.width - x,
     height: box.height + CAPTION_LINE_HEIGHT * fontSize,
   };
 }
 
-function layoutLastWrite(stage: RaftStage, member: StagedMember, style: CaptionStyle): Mark[] {
-  const { scene, shownData, texts } = stage;
-  const entry = findLastWrite(member.log);
-  if (shownData !== 'values' || (entry === undefined && scene.isVeiled)) return [];
-  const text = entry?.write ?? texts.empty;
-  const cell = describeEntry(stage, { id: `value/${member.name}`, member, entry, text });
-  return layoutLogEnd(member.name, [cell], style);
-}
-
-/** How many members have stored the write, or have confirmed the leader. */
-function layoutTally({ scene, texts, fontSize }: RaftStage): Mark[] {
-  if (scene.round === null) return [];
-  const text = texts.tally[scene.round.kind](scene.round.acks.length, scene.members.length);
-  const item = { id: 'tally', label: texts.tallyLabel, text, style: 'strong tone' };
-  return [createLabelMark({ ...item, tone: 'etcd' }, { x: 0, y: 0 }, fontSize)];
+/** The played leader counts the members that have stored its write, or have confirmed it. */
+function describeActivity(
+  { scene, shownData, texts }: RaftStage,
+  { name, log }: StagedMember,
+): Activity | null {
+  const { round, you, members, isVeiled } = scene;
+  if (name === you && round !== null) {
+    const text = texts.tally[round.kind](round.acks.length, members.length);
+    return { text, label: texts.tallyLabel, tone: 'etcd' };
+  }
+  const lacksWrite = shownData === 'values' && !isVeiled && findLastWrite(log) === undefined;
+  return lacksWrite ? { text: texts.empty, label: texts.emptyLabel(name) } : null;
 }
 
 /** The first lost write or stale read, or else the latest request. */

@@ -10,25 +10,16 @@ import { getCenter } from '../../../viz/geometry';
 import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
 import type { Mark, Tone } from '../../../viz/marks';
+import type { LogEntry } from '../../etcd/logCell';
 import {
   createColumnHeader,
-  createRowHeader,
-  createTermCell,
-  getCellArea,
+  fitColumns,
   LOG_TABLE,
   layoutIndexes,
+  layoutLogRow,
 } from '../../etcd/logTable';
-import { type Cell, createCell } from '../../etcd/ring/captionLines';
 import type { RaftScene, SceneMember } from './raftScene';
 import { LEGEND_HEIGHT, type RaftStage } from './raftStage';
-
-interface EntryCell {
-  readonly id: string;
-  readonly member: SceneMember;
-  /** Undefined for an entry that is hidden or missing. */
-  readonly entry: PictureEntry | undefined;
-  readonly text: string;
-}
 
 interface MemberLook {
   readonly appearance: MemberAppearance;
@@ -56,17 +47,14 @@ export function describeSceneMember(
 /** A lost write is struck through, and a value that was read too late is marked as stale. */
 export function describeEntry(
   { scene, texts }: RaftStage,
-  { id, member, entry, text }: EntryCell,
-): Cell {
-  if (entry === undefined) {
-    const label = scene.isVeiled ? texts.hiddenEntryLabel : texts.emptyLabel(member.name);
-    return { id, label, text, state: 'inactive' };
-  }
+  member: SceneMember,
+  entry: PictureEntry,
+): LogEntry {
   const result = findResult(scene, entry);
   const isCommitted = entry.index <= member.commit;
   return {
-    id,
-    text: result === 'lost' ? entry.write : text,
+    ...entry,
+    id: `entry/${member.name}/${entry.index}/${entry.term}`,
     label: `${member.name}: ${texts.entryLabel(entry.index, entry.term, isCommitted)}`,
     state: isCommitted ? 'committed' : 'uncommitted',
     tone: result === 'stale' ? 'stale' : 'etcd',
@@ -88,41 +76,44 @@ export function layoutLogs(stage: RaftStage): Mark[] {
   const { members, you, leader } = scene;
   const fontSize = BASE_FONT_SIZE;
   const left = LOG_TABLE.nameWidth * fontSize;
-  const columnCount = Math.floor((logs.width - left) / (LOG_TABLE.columnPitch * fontSize));
-  const last = Math.max(...members.map(getLastIndex));
-  const columns = { fontSize, left, from: Math.max(1, last - columnCount + 1) };
+  const entries = members.map((member) => listEntries(stage, member));
+  const columns = fitColumns(entries.flat(), { fontSize, left, right: logs.width });
   const getY = (row: number) => (LOG_TABLE.headerHeight + row * LOG_TABLE.rowPitch) * fontSize;
   const leaderRow = members.findIndex(({ name }) => name === leader);
-
-  function layoutRow(member: SceneMember, row: number): Mark[] {
-    const { name, role, log } = member;
+  const rows = members.flatMap((member, row) => {
+    const { name, role } = member;
     const term = role === 'unknown' ? null : member.term;
     const header = { id: `row/${name}`, name, term, ...describeSceneMember(stage, member) };
-    const cells = range(columns.from, getLastIndex(member) + 1).map((index) => {
-      const entry = log.find((other) => other.index === index);
-      const id = `entry/${name}/${index}/${entry?.term ?? 0}`;
-      const cell = describeEntry(stage, { id, member, entry, text: String(entry?.term ?? '?') });
-      const box = getCellArea(columns, index, getY(row));
-      const mark = entry
-        ? createTermCell(cell, entry.term, box, fontSize)
-        : createCell(cell, box, fontSize);
-      if (name !== you || leaderRow < 0) return mark;
-      // The played member's entries come from the leader's row.
-      const { x, y } = getCenter(getCellArea(columns, index, getY(leaderRow)));
-      return { ...mark, origin: { x: logs.x + x, y: logs.y + y } };
-    });
-    return [createRowHeader(columns, header, getY(row)), ...cells];
-  }
-
+    return layoutLogRow(columns, header, entries[row] ?? [], getY(row));
+  });
   const legend = { id: 'legend', text: texts.logsLegend, style: 'quiet' };
-  return [
+  const marks = [
     createColumnHeader(columns, 'index', texts.index, left - 0.7 * fontSize, 'right quiet'),
-    ...layoutIndexes(columns, last),
-    ...members.flatMap(layoutRow),
+    ...layoutIndexes(columns),
+    ...rows,
     createLabelMark(legend, { x: 0, y: logs.height - LEGEND_HEIGHT / 2 - 1 }),
   ].map((mark) => ({ ...mark, x: logs.x + mark.x, y: logs.y + mark.y }));
+  // The played member's entries come from the leader's row.
+  return marks.map((mark) => {
+    if (leaderRow < 0 || !mark.key.startsWith(`entry/${you}/`)) return mark;
+    const y = logs.y + getY(leaderRow) + mark.height / 2;
+    return { ...mark, origin: { x: getCenter(mark).x, y } };
+  });
 }
 
-function getLastIndex({ log }: SceneMember): number {
-  return log.at(-1)?.index ?? 0;
+function listEntries(stage: RaftStage, member: SceneMember): LogEntry[] {
+  const { name, log } = member;
+  const { scene, texts } = stage;
+  const label = scene.isVeiled ? texts.hiddenEntryLabel : texts.emptyLabel(name);
+  const unknown = range(1, log[0]?.index ?? 1).map((index): LogEntry => {
+    return {
+      id: `entry/${name}/${index}/0`,
+      label,
+      index,
+      term: null,
+      write: '',
+      state: 'inactive',
+    };
+  });
+  return [...unknown, ...log.map((entry) => describeEntry(stage, member, entry))];
 }

@@ -4,20 +4,18 @@
  */
 
 import type { PictureMessage } from '../../../scenario/levels/roles/memberMessages';
-import { type Area, areasOverlap, getRoutePosition } from '../../../viz/geometry';
 import { createMessageMark, type MessageItem } from '../../../viz/kit/message';
 import { createTagMark, measureTag } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
 import type { Connectivity } from '../../etcd/raftWorld';
+import { createFreeSpace, type FreeSpace } from '../../etcd/ring/freeSpace';
 import { layoutLinks } from '../../etcd/ring/links';
-import { createDroppedMark } from '../../etcd/ring/messages';
+import { createDroppedMark, listRestingPlaces } from '../../etcd/ring/messages';
 import { findBorders, layoutBorders } from '../../etcd/ring/partition';
 import { centerArea } from '../../hosts/ringGeometry';
 import type { RaftScene } from './raftScene';
 import type { RaftStage } from './raftStage';
 
-/** Fractions of the way along a wire, the best first. */
-const PLACES_ON_WIRE = [0.5, 0.58, 0.42, 0.66, 0.34];
 const MESSAGE_KINDS: Record<PictureMessage['kind'], MessageItem['kind']> = {
   requestVote: 'request',
   leads: 'request',
@@ -35,7 +33,10 @@ function isCut({ cuts }: RaftScene, a: string, b: string): boolean {
 }
 
 /** A veiled scene has only the wires of the played member. */
-export function layoutWires({ scene, ringTexts, members, bounds, fontSize }: RaftStage): Mark[] {
+export function layoutWires(
+  { scene, ringTexts, members, bounds, fontSize }: RaftStage,
+  words: readonly Mark[],
+): Mark[] {
   const network = toConnectivity(scene);
   const hosts = members.map(({ name, role, x, y }) => {
     return { name, x, y, status: role === 'down' ? 'stopped' : 'running' } as const;
@@ -45,7 +46,7 @@ export function layoutWires({ scene, ringTexts, members, bounds, fontSize }: Raf
   const getLabel = scene.isVeiled ? undefined : ringTexts.link;
   return [
     ...groups.flatMap((group) => layoutLinks(group, network, fontSize, getLabel)),
-    ...layoutBorders(findBorders(hosts, network, bounds), '', fontSize).slice(0, 1),
+    ...layoutBorders(findBorders(hosts, network, bounds), '', fontSize, words).slice(0, 1),
   ];
 }
 
@@ -85,13 +86,14 @@ export function layoutWireMessages(stage: RaftStage, obstacles: readonly Mark[])
   const byWire = new Map(
     [...current, ...acks].map((message) => [[message.from, message.to].sort().join(), message]),
   );
-  const marks = hasGivenUp ? layoutNoResponseTags(stage, obstacles) : [];
-  for (const wire of [...byWire.keys()].sort()) {
-    const candidates = listMessageCandidates(stage, byWire.get(wire) as PictureMessage);
-    const mark = findFree(candidates, [...obstacles, ...marks]);
-    if (mark) marks.push(mark);
-  }
-  return marks;
+  const space = createFreeSpace(stage.bounds, [...obstacles]);
+  const tags = hasGivenUp ? layoutNoResponseTags(stage, space) : [];
+  const marks = [...byWire.keys()]
+    .sort()
+    .flatMap((wire) =>
+      space.placeFirst(listMessageCandidates(stage, byWire.get(wire) as PictureMessage)),
+    );
+  return [...tags, ...marks];
 }
 
 /** The ways to draw a message, the best first. */
@@ -106,7 +108,7 @@ function listMessageCandidates(stage: RaftStage, message: PictureMessage): Mark[
     tone: kind === 'grant' && scene.rivals.includes(to) ? 'fail' : 'etcd',
   } as const;
   const origin = getPlace(from);
-  const places = PLACES_ON_WIRE.map((share) => getRoutePosition([origin, getPlace(to)], share));
+  const places = listRestingPlaces([origin, getPlace(to)], fontSize);
   const isLost = MESSAGE_KINDS[kind] === 'request' && from === scene.you && isCut(scene, from, to);
   const marks = isLost
     ? places.map((place) => createDroppedMark(item, place, fontSize))
@@ -131,26 +133,18 @@ export function toMessageKey({ from, to, kind, term }: PictureMessage): string {
 }
 
 /** Marks each peer that never responded, unless a cut wire already says why. */
-function layoutNoResponseTags(stage: RaftStage, obstacles: readonly Mark[]): Mark[] {
+function layoutNoResponseTags(stage: RaftStage, space: FreeSpace): Mark[] {
   const { scene, texts, fontSize, getPlace } = stage;
   const tags: Mark[] = [];
   for (const { name } of scene.members) {
     if (scene.round?.acks.includes(name) || isCut(scene, scene.you, name)) continue;
     const tag = { id: `silence/${name}`, label: texts.silenceLabel(name), text: texts.silence };
     const { width, height } = measureTag(tag, fontSize);
-    const candidates = PLACES_ON_WIRE.map((share) => {
-      const center = getRoutePosition([getPlace(scene.you), getPlace(name)], share);
-      return createTagMark({ ...tag, tone: 'fail' }, centerArea(center, width, height), fontSize);
-    });
-    tags.push(findFree(candidates, [...obstacles, ...tags]) ?? (candidates[0] as Mark));
+    const candidates = listRestingPlaces([getPlace(scene.you), getPlace(name)], fontSize).map(
+      (at) => createTagMark({ ...tag, tone: 'fail' }, centerArea(at, width, height), fontSize),
+    );
+    const [free] = space.placeFirst(candidates);
+    tags.push(free ?? (candidates[0] as Mark));
   }
   return tags;
-}
-
-/** The first of the marks that covers no obstacle. */
-export function findFree(
-  candidates: readonly Mark[],
-  obstacles: readonly Area[],
-): Mark | undefined {
-  return candidates.find((mark) => !obstacles.some((other) => areasOverlap(other, mark)));
 }

@@ -55,6 +55,12 @@ describe('an etcd member', () => {
       'role/',
     );
 
+  const readActivities = (marks: readonly Mark[]) =>
+    read(
+      marks.filter(({ key }) => key.endsWith(' activity')),
+      'role/',
+    );
+
   test('sees its vote but not its effect, until a second vote makes two leaders', async () => {
     const board = (await watch('be-member-vote', ['grant'])).drawBoard();
     expect(readRoles(board)).toEqual([
@@ -72,14 +78,14 @@ describe('an etcd member', () => {
 
   test("sees only the last entry of a candidate's log", async () => {
     const board = (await watch('be-member-log', [])).drawBoard();
-    expect(read(board, 'entry/e1')).toEqual([...Array(4).fill('? (muted)'), '2 (etcd)']);
+    expect(read(board, 'entry/e1')).toEqual([...Array(4).fill('? (muted)'), 'T2 (etcd)']);
     expect(read(board, 'entry/e2')).toEqual([]);
     expect(read(board, 'row/')).toEqual(['e1 T4 (etcd)', 'e2 ? (muted)', 'e3 T4 (etcd)']);
   });
 
   test.each([
-    [['grant'], 'x=1 (fail)', 'is of term 2, and its own of term 3'],
-    [['reject', 'grant', 'grant'], 'x=3 (fail)', 'Both logs end in the same term'],
+    [['grant'], 'T3 x=1 (fail)', 'is of term 2, and its own of term 3'],
+    [['reject', 'grant', 'grant'], 'T7 x=3 (fail)', 'Both logs end in the same term'],
   ])('is shown the write that the votes %j lost', async (moves, cell, reason) => {
     const { end, explainLastMove } = await watch('be-member-log', moves);
     expect(read(end, 'entry/').filter((text) => text.includes('fail'))).toEqual([cell]);
@@ -89,16 +95,19 @@ describe('an etcd member', () => {
   test('sees a write survive the power cut only if a majority had it', async () => {
     const { sentences, drawBoard } = await watch('be-member-commit', ['wait', 'commit']);
     expect(sentences.join(' ')).toMatch(/is saved.*power fails.*`x=1` survived.*elected/);
-    expect(read(drawBoard(), 'tally')).toEqual(['2 of 5 have it (etcd)']);
+    expect(readActivities(drawBoard())).toEqual(['2 of 5 have it (etcd)']);
     const { end, explainLastMove } = await watch('be-member-commit', ['commit']);
-    const [lost, none] = ['x=1 (fail)', 'none (muted)'];
-    expect(read(end, 'value/')).toEqual([lost, none, none, lost, none]);
+    expect(read(end, 'value/')).toEqual(Array(2).fill('T2 x=1 (fail)'));
+    expect(readActivities(end)).toEqual(Array(3).fill('no write (etcd)'));
     expect(explainLastMove()).toContain('the other 3 could elect');
   });
 
   test('that waits for too many is shown the majority that it had', async () => {
     const { end } = await watch('be-member-commit', ['wait', 'wait']);
-    expect(read(end, 'tally')).toEqual(['3 of 5 have it (etcd)']);
+    expect(readActivities(end)).toEqual([
+      '3 of 5 have it (etcd)',
+      ...Array(2).fill('no write (etcd)'),
+    ]);
     expect(read(end, 'clients')).toEqual(['$ clients put x=1 ✕ no answer (fail)']);
   });
 
@@ -122,8 +131,8 @@ describe('an etcd member', () => {
     );
     expect(shown).toEqual([
       'Leader (etcd)',
-      'x=2 (etcd)',
-      'x=1 (stale)',
+      'T3 x=2 (etcd)',
+      'T2 x=1 (stale)',
       '$ clients get x x=1 is stale (fail)',
     ]);
   });

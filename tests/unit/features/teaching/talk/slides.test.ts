@@ -194,7 +194,7 @@ test.each([
         expect.arrayContaining(['users', 'write', 'etcd/e1 role', `client/${VIEWER_CLIENT}`]),
       );
       const entries = marks.filter(({ key }) => /^etcd\/e\d\/\d+$/.test(key));
-      expect(entries.map(({ texts }) => texts?.[0]?.text)).toEqual(['x=1', 'x=1', 'x=1']);
+      expect(entries.map(({ texts }) => texts?.[1]?.text)).toEqual(['x=1', 'x=1', 'x=1']);
     }
   },
 );

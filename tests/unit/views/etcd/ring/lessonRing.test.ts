@@ -1,5 +1,6 @@
 /** Tests the ring as lessons draw it, on their own runs. */
 
+import { pairs } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { layoutSummary } from '../../../../../src/features/activities/lesson/lessonLayout';
 import { parseScenario } from '../../../../../src/scenario/read/yaml';
@@ -8,6 +9,7 @@ import { raftTexts } from '../../../../../src/views/etcd/raftTexts';
 import { readRaftWorld } from '../../../../../src/views/etcd/raftWorld';
 import { sampleLine } from '../../../../../src/views/etcd/ring/clients';
 import { layoutRing } from '../../../../../src/views/etcd/ring/layoutEtcdRing';
+import { centerArea } from '../../../../../src/views/hosts/ringGeometry';
 import { fitStage, getFigureBounds } from '../../../../../src/viz/figureStage';
 import { area, areasOverlap, containsArea, getCenter } from '../../../../../src/viz/geometry';
 import type { Mark } from '../../../../../src/viz/marks';
@@ -100,7 +102,7 @@ const CLIENTS = /^client\/\S+$/;
 function getEntries(id: string, step: number, stage = DESKTOP): string[] {
   const marks = openCommandStep(id, step)(stage);
   return pick(marks, /^etcd\/e\d$/).map(({ key }) =>
-    pick(marks, new RegExp(`^${key} entry`))
+    pick(marks, new RegExp(`^${key}( entry|/)`))
       .map((mark) => (mark.body?.dash ? `(${getText(mark)})` : getText(mark)))
       .join(' '),
   );
@@ -172,8 +174,12 @@ describe('the row of votes', () => {
 
 describe("a member's entry", () => {
   test('is drawn as committed only when that member knows it is', () => {
-    expect(getEntries('log-replication', 4)).toEqual(['x=0 x=1', 'x=0 (x=1)', 'x=0']);
-    expect(getEntries('log-replication', 6)).toEqual(['x=0 x=1', 'x=0 x=1', 'x=0 x=1']);
+    expect(getEntries('log-replication', 4)).toEqual([
+      'T2 x=0 T2 x=1',
+      'T2 x=0 (T2 x=1)',
+      'T2 x=0',
+    ]);
+    expect(getEntries('log-replication', 6)).toEqual(Array(3).fill('T2 x=0 T2 x=1'));
   });
 
   test('from an older term is committed by three replicas only without the rule', () => {
@@ -181,17 +187,13 @@ describe("a member's entry", () => {
       ...getTexts(id, step, /^ownTermCommit/),
       getEntries(id, step)[2],
     ];
-    expect(read('figure-8', 5)).toEqual(['commit rule off', 'x=1 term 2']);
-    expect(read('own-term', 4)).toEqual(['commit rule on', '(x=1 term 2)']);
+    expect(read('figure-8', 5)).toEqual(['commit rule off', 'T2 x=1']);
+    expect(read('own-term', 4)).toEqual(['commit rule on', '(T2 x=1)']);
   });
 
   test("is committed with the rule once three members have the leader's own entry", () => {
-    expect(getEntries('own-term', 5)[2]).toBe('(x=1 term 2) (empty term 4)');
-    expect(getEntries('own-term', 6).slice(2)).toEqual([
-      'x=1 term 2 empty term 4',
-      '',
-      '(y=1 term 3)',
-    ]);
+    expect(getEntries('own-term', 5)[2]).toBe('(T2 x=1) (T4 empty)');
+    expect(getEntries('own-term', 6).slice(2)).toEqual(['T2 x=1 T4 empty', '', '(T3 y=1)']);
   });
 
   test.each([
@@ -201,13 +203,39 @@ describe("a member's entry", () => {
   ])('turns an ok into a loss only when it is overwritten: %s, step %i', (id, step, isLost) => {
     const marks = openCommandStep(id, step)();
     expect(pick(marks, CLIENTS)[0]?.texts?.[1]?.text).toBe(isLost ? 'ok, but lost' : 'ok');
-    expect(pick(marks, /e1 entry/)[0]?.className.includes('tone-fail')).toBe(isLost);
+    expect(pick(marks, /^etcd\/e1\//)[0]?.className.includes('tone-fail')).toBe(isLost);
   });
 
   test('is what clients have written, with an uncommitted value after the committed one', () => {
-    expect(getEntries('quorum-loss', 3)).toEqual(['x=1 (x=2)', 'x=1', 'x=1']);
-    expect(getEntries('quorum-loss', 9)).toEqual(['x=1 x=2', 'x=1 x=2', 'x=1']);
+    expect(getEntries('quorum-loss', 3)).toEqual(['T2 x=1 (T2 x=2)', 'T2 x=1', 'T2 x=1']);
+    expect(getEntries('quorum-loss', 9)).toEqual(['T2 x=1 T2 x=2', 'T2 x=1 T2 x=2', 'T2 x=1']);
   });
+});
+
+test.each([DESKTOP, PHONE])('the step on Log Matching shows each index and term', (stage) => {
+  expect(getTexts('log-replication', 6, /^index of /, stage).join(' ')).toBe('3 4 3 4 3 4');
+  expect(getEntries('log-replication', 6, stage)).toEqual(Array(3).fill('T2 x=0 T2 x=1'));
+});
+
+test('the lesson on elections draws terms from the step that explains them', () => {
+  const count = (step: number) => getTexts('first-election', step, / term$/).length;
+  expect([1, 2, 3, 5, 6, 7].map(count)).toEqual([0, 0, 0, 5, 5, 5]);
+});
+
+test.each([
+  [2, 10],
+  [7, 25],
+])("on a phone, neither a border nor a client's wire touches a caption: step %i", (step, count) => {
+  const marks = openCommandStep('minority-leader', step)(PHONE);
+  const lines = pick(marks, /^border$|^client\/\S+ link$/).flatMap(({ x, y, parts }) => {
+    const points = [...parts[0].path.matchAll(/(-?[\d.]+) (-?[\d.]+)/g)].map((match) => {
+      return { x: x + Number(match[1]), y: y + Number(match[2]) };
+    });
+    return [...pairs(points, sampleLine).flat(), ...points.map((at) => centerArea(at, 8))];
+  });
+  const captions = pick(marks, /^(index of )?etcd\/e\d( role| term| log|\/)/);
+  expect(captions).toHaveLength(count);
+  expect(captions.filter((mark) => lines.some((box) => areasOverlap(box, mark)))).toEqual([]);
 });
 
 describe('clients', () => {
