@@ -6,6 +6,7 @@
 import type { History } from '../player/history';
 import { parseStoredValue } from '../player/writeIndex';
 import { sumBy } from '../sim/base/kernel/lists';
+import { memoizeByIdentity } from '../sim/base/kernel/memoize';
 import type { Micros, SimEvent } from '../sim/base/kernel/types';
 import type { KubectlCommand, KubectlState } from '../sim/clients/kubectl/types';
 import { listWaits, type Wait } from '../sim/cluster/inspection/controller-manager/waits';
@@ -24,6 +25,7 @@ import type { Destination } from '../sim/kube/component-base/connection';
 import type { ClusterWorld, RunHistory } from '../sim/kube/contract/contract';
 import { listStates } from '../sim/kube/contract/entities';
 import { getKeysAt, toPrefixInterval } from '../sim/kube/etcd-api/keys';
+import type { KeyValue } from '../sim/kube/etcd-api/types';
 import { findHost } from '../sim/nodes/host/hostLookup';
 import type { UsersStatus } from '../sim/nodes/host/serviceTypes';
 import { readTraffic } from '../sim/nodes/kube-proxy/users';
@@ -159,11 +161,14 @@ export function listStoredValues(world: ClusterWorld, resource: string) {
   return store ? getKeysAt(store, toPrefixInterval(`/registry/${resource}/`), store.revision) : [];
 }
 
+/** A narrator lists the same versions of objects many times. Parsing took 4 % of a story's time. */
+const parseVersion = memoizeByIdentity(({ value }: KeyValue) => parseStoredValue(value));
+
 /** Lists a resource's objects in etcd, without those of kube-system and malformed values. */
 export function listStored<T extends KubeObject>(world: ClusterWorld, resource: string): T[] {
   return listStoredValues(world, resource)
     .filter(({ key }) => !key.includes('/kube-system/'))
-    .map(({ value }) => parseStoredValue(value))
+    .map(parseVersion)
     .filter(({ metadata, spec, status }) => metadata && spec && status) as unknown as T[];
 }
 

@@ -75,6 +75,15 @@ export function readRecentEvents(history: History, eventCount: EventId, now: Mic
   };
 }
 
+/** Most events are of other types, and are skipped before any request is looked up. */
+const REQUEST_BODIES: ReadonlySet<string> = new Set([
+  'ApiRequest',
+  'ApiResponse',
+  'ApiRefused',
+  'API_DIAL',
+  'API_TIMEOUT',
+]);
+
 class RequestTracker {
   readonly failures = new Map<EntityId, Map<string, RequestFailure>>();
   readonly servedAt = new Map<EntityId, Micros>();
@@ -87,6 +96,7 @@ class RequestTracker {
       else if (reason === 'unitChanged' && data.unit === 'kubelet')
         this.failures.delete(`kubelet/${data.node}`);
     const { body } = event;
+    if (!REQUEST_BODIES.has(body.type)) return;
     const { id: requestId = '', why } = body as { readonly id?: string; readonly why?: string };
     if (body.type === 'ApiRequest') this.requestsById.set(requestId, body as ApiRequest);
     else if (isRelayed(this.requestsById.get(requestId))) return;
