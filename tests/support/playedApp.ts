@@ -10,6 +10,7 @@ import { parseLink } from '../../src/protocols/link/link';
 import { getCaptionSentence } from '../../src/store/captions';
 import { createOrreryStore, type State, type Store } from '../../src/store/store';
 import { InProcessPlayer } from '../../src/worker/inProcessPlayer';
+import { loadSharedStart } from './sharedStarts';
 import { createTestLibrary } from './testApp';
 
 const FRAME_MS = 100;
@@ -36,7 +37,7 @@ export async function openResolvedApp(
 }
 
 export function createPlayedSession(store: Store, limits?: RunLimits) {
-  const player = new InProcessPlayer(limits);
+  const player = new InProcessPlayer(limits, limits ? undefined : loadSharedStart);
   const queries: string[] = [];
   const pending = new Set<Promise<unknown>>();
   const query = player.query.bind(player);

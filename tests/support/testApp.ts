@@ -5,6 +5,7 @@ import { createLibrary } from '../../src/features/session/catalog/library';
 import { createAddressBar } from '../../src/features/session/links/addressBar';
 import { resolveLink } from '../../src/features/session/links/resolveLink';
 import { createSession } from '../../src/features/session/playback/session';
+import type { StoredStartLoader } from '../../src/player/stored-start/loadStoredStart';
 import { parseLink } from '../../src/protocols/link/link';
 import { computeEdition } from '../../src/scenario/editions/computeEdition';
 import type { Scenario } from '../../src/scenario/format/types';
@@ -16,6 +17,7 @@ import { createOrreryStore, type Store } from '../../src/store/store';
 import { InProcessPlayer } from '../../src/worker/inProcessPlayer';
 import { readRecordedFacts } from '../../tools/build/lessonFacts';
 import { parseScenarioOnce } from './parsedScenarios';
+import { loadSharedStart } from './sharedStarts';
 
 /** The app without a browser: real scenarios, the real player and the real session. */
 export interface TestApp {
@@ -65,20 +67,28 @@ export function createTestLibrary(...ids: readonly string[]): Library {
 }
 
 export async function openApp(hash: string, ...extraIds: readonly string[]): Promise<TestApp> {
-  const opened = await startApp(hash, ...extraIds);
+  const opened = await launchApp(hash, extraIds, loadSharedStart);
   await opened.session.waitUntilComputed();
   await opened.session.waitUntilSettled();
   return opened;
 }
 
 /** Like `openApp`, but returns while the run is still being computed. */
-export async function startApp(hash: string, ...extraIds: readonly string[]): Promise<TestApp> {
+export function startApp(hash: string, ...extraIds: readonly string[]): Promise<TestApp> {
+  return launchApp(hash, extraIds);
+}
+
+async function launchApp(
+  hash: string,
+  extraIds: readonly string[],
+  loadStart?: StoredStartLoader,
+): Promise<TestApp> {
   const library = createTestLibrary('minority-leader', 'first-election', ...extraIds);
   const { place, openOptions, view } = await resolveLink(await parseLink(hash), hash, library);
   const store = createOrreryStore(view);
   const session = createSession({
     store,
-    createPlayer: () => new InProcessPlayer(),
+    createPlayer: () => new InProcessPlayer(undefined, loadStart),
     clock: { request: () => 0, cancel: () => undefined },
     onLessonStop: () => undefined,
   });

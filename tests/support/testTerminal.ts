@@ -13,6 +13,7 @@ import { createOrreryStore } from '../../src/store/store';
 import type { View } from '../../src/store/view';
 import { InProcessPlayer } from '../../src/worker/inProcessPlayer';
 import type { Player } from '../../src/worker/protocol/types';
+import { loadSharedStart } from './sharedStarts';
 import { createTestLibrary } from './testApp';
 
 const FRAME_MS = 100;
@@ -21,7 +22,7 @@ let openCount = 0;
 /** Opens a managed cluster's terminal without a browser, on a clock that the test advances. */
 export async function openTerminal(
   view: Partial<View> = {},
-  createPlayer = (): Player => new InProcessPlayer(),
+  createPlayer = (): Player => new InProcessPlayer(undefined, loadSharedStart),
 ) {
   const hash = '#/s/playground?t=5s&e=13';
   const library = createTestLibrary('playground');

@@ -13,10 +13,23 @@ import { runUntil } from '../../src/sim/base/kernel/run';
 import { addToDigest, EMPTY_DIGEST } from '../../src/sim/base/kernel/traceDigest';
 import type { SimEvent } from '../../src/sim/base/kernel/types';
 import { loadComponents } from '../../src/sim/cluster/assembly/registry';
+import type { ClusterWorld } from '../../src/sim/kube/contract/contract';
 import type { PlannedStart } from './precomputedFiles';
 
 /** Throws if the simulation's state holds anything that could not be restored. */
-export async function storeStart({ scenario, key, until, name }: PlannedStart): Promise<Buffer> {
+export async function storeStart(plan: PlannedStart): Promise<Buffer> {
+  const start = await computeStart(plan);
+  const { network } = start.worlds[0] as ClusterWorld; // the first world is always stored
+  const graph = encodeGraph(start, createVocabulary(network.linkBetween));
+  const json: StoredStartJson = { name: plan.name, graph };
+  return gzipSync(JSON.stringify(json), { level: 9 });
+}
+
+export async function computeStart({
+  scenario,
+  key,
+  until,
+}: Pick<PlannedStart, 'scenario' | 'key' | 'until'>): Promise<StoredStart> {
   const input = { scenario, seed: scenario.seed, actions: [] };
   const modules = await loadComponents(scenario.cluster, input);
   const { system, world: firstWorld } = compileRun(input, modules);
@@ -37,7 +50,7 @@ export async function storeStart({ scenario, key, until, name }: PlannedStart): 
   });
   if (worlds.at(-1) !== lastWorld) worlds.push(lastWorld);
 
-  const start: StoredStart = {
+  return {
     key,
     lateJoiners: getRunLateJoiners(input, modules),
     until,
@@ -46,7 +59,4 @@ export async function storeStart({ scenario, key, until, name }: PlannedStart): 
     samples: sampleLog.slots.flatMap(({ world, at }) => (world ? readSample(world, at) : [])),
     digests,
   };
-  const graph = encodeGraph(start, createVocabulary(firstWorld.network.linkBetween));
-  const json: StoredStartJson = { name, graph };
-  return gzipSync(JSON.stringify(json), { level: 9 });
 }
