@@ -35,15 +35,15 @@ export function findGeometryProblems(
   bounds: Area,
   minFontSize = 0,
 ): string[] {
-  const getOwner = ({ owner }: Shape) => allShapes[owner ?? -1];
+  const getOwner = ({ owner }: Shape) => (owner === undefined ? undefined : allShapes[owner]);
   const handles = allShapes.filter(({ kind }) => kind === 'handle');
   // A read-only picture leaves out its handles, and shows what stands in for them.
   const isStandIn = (shape: Shape) =>
     handles.some(
       (handle) =>
         handle !== shape &&
-        handle !== getOwner(shape) &&
         contains(handle, shape) &&
+        handle !== getOwner(shape) &&
         (contains(getOwner(shape) ?? shape, handle) ||
           allShapes.some((other) => other.name === shape.name && getOwner(other) === handle)),
     );
@@ -74,12 +74,11 @@ export function findGeometryProblems(
     if (fontSize < minFontSize - 0.05)
       problems.push(`${quote(shape)} has only ${fontSize.toFixed(1)} px`);
   }
-  for (const [first, second] of [...listPairs(texts), ...listPairs(labeled)]) {
+  for (const [first, second] of [...listOverlaps(texts), ...listOverlaps(labeled)]) {
     const isNested = first.kind !== 'text' && (contains(first, second) || contains(second, first));
     // A tag may stand on the border of what it belongs to.
     const isAttached = (first.kind === 'tag') !== (second.kind === 'tag');
-    if (overlaps(first, second) && !isNested && !isAttached)
-      problems.push(`${quote(first)} overlaps ${quote(second)}`);
+    if (!isNested && !isAttached) problems.push(`${quote(first)} overlaps ${quote(second)}`);
   }
   for (const cover of still.filter(({ kind }) => kind === 'handle' || kind === 'tag'))
     for (const text of texts)
@@ -124,10 +123,12 @@ function quote({ name, kind }: Shape): string {
   return kind === 'text' ? `"${name}"` : name;
 }
 
-function listPairs(shapes: readonly Shape[]): [Shape, Shape][] {
-  return shapes.flatMap((first, i) =>
-    shapes.slice(i + 1).map((second): [Shape, Shape] => [first, second]),
-  );
+function listOverlaps(shapes: readonly Shape[]): [Shape, Shape][] {
+  const pairs: [Shape, Shape][] = [];
+  for (const [i, first] of shapes.entries())
+    for (const second of shapes.slice(i + 1))
+      if (overlaps(first, second)) pairs.push([first, second]);
+  return pairs;
 }
 
 export function contains(outer: Area, inner: Area): boolean {
