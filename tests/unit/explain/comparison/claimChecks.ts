@@ -1,5 +1,6 @@
 /** Checks a comparison's clauses against fresh runs. It shares no code with the readers. */
 
+import { memoizeByIdentity } from '../../../../src/sim/base/kernel/memoize';
 import { viewNode } from '../../../../src/sim/databases/measure/lane';
 import { getLaneProtocol } from '../../../../src/sim/databases/runtime/lanes';
 import { getStoreName } from '../../../../src/sim/databases/settings';
@@ -651,7 +652,7 @@ export function findFalseClauses({ difference, from, ...sources }: Compared): st
     ? settledAt
     : Math.max(...claims.map((it) => it.span?.[1] ?? it.at));
   for (const side of new Set(claims.map((it) => it.side))) {
-    const context = playAgain(sources[side], from, needed, settledAt);
+    const context = getReplay(difference, sources[side], from).extendTo(needed);
     for (const { claim, at, span } of claims.filter((it) => it.side === side))
       problems.push(
         !holds(claim, { ...context.moveTo(at), span }) &&
@@ -661,22 +662,37 @@ export function findFalseClauses({ difference, from, ...sources }: Compared): st
   return problems.filter(Boolean).map((problem) => `${sentence.en} (${problem})`);
 }
 
+const getReplays = memoizeByIdentity((_difference: object) => new Map());
+
+/** The checks of one comparison share the replay of each side. */
+function getReplay(difference, source, from: number) {
+  const replays = getReplays(difference);
+  if (!replays.has(source))
+    replays.set(source, playAgain(source, from, from, difference.settledAt));
+  return replays.get(source);
+}
+
 /** Simulates a side anew from where the runs part. `moveTo` gives a check's context at a time. */
 export function playAgain(source, from: number, until: number, settledAt = until) {
   const input = { ...source.input, until: settledAt + 2e6 };
   const forkAt = Math.min(from, source.computedUntil + 1);
   const history = forkAt > 1 ? source.fork(input, forkAt) : createHistory(input);
   const worlds = new Map();
-  while (!history.isComplete && history.computedUntil < until + 1e6) {
-    history.extend(1);
-    worlds.set(history.length, history.latestWorld);
+  const replay = { history, moveTo, extendTo };
+  function extendTo(at: number) {
+    while (!history.isComplete && history.computedUntil < at + 1e6) {
+      history.extend(1);
+      worlds.set(history.length, history.latestWorld);
+    }
+    return replay;
   }
+  extendTo(until);
   const start = history.worldAt(history.getEventCountAt(from - 1));
   function moveTo(at: number, eventCount = history.getEventCountAt(at)) {
     const world = worlds.get(eventCount) ?? history.worldAt(eventCount);
     return { history, at, world, start, from, settledAt, moveTo };
   }
-  return { history, moveTo };
+  return replay;
 }
 
 /**
@@ -693,7 +709,7 @@ export function findUntoldShortage({ difference, from, ...sources }: Compared): 
   if (others.length > 0 || !(isShortage || (timed && kind === 'users'))) return [];
   const { name } = clause.values;
   const [own, other] = [timed.side, timed.side === 'own' ? 'other' : 'own'].map((side) =>
-    playAgain(sources[side], from, settledAt),
+    getReplay(difference, sources[side], from).extendTo(settledAt),
   );
   if (kind === 'users') {
     const [ownFailures, otherFailures] = [own, other].map((run) =>
