@@ -3,8 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { type BrowserContext, chromium, type Page } from '@playwright/test';
 import { createAssignment, createHandIn, hashLab } from '../../src/protocols/assignment/formats';
-import { RESTART_LAB } from '../support/handIns';
-import { test as base, expect, open } from './support/test';
+import { test as base, enableSaveData, expect, loadNodeModel, open } from './support/test';
 
 /** Closes the browser, starts it on the same profile, and opens the fragment. */
 type Restart = (fragment: string) => Promise<Page>;
@@ -18,6 +17,7 @@ const test = base.extend<{ restart: Restart }>({
         ...launchOptions,
         baseURL: baseURL ?? '',
       });
+      await enableSaveData(context);
       const page = await context.newPage();
       await open(page, fragment);
       return page;
@@ -100,6 +100,7 @@ test("the form, a student's answer and the grade page outlast the browser", asyn
 test('one press accepts what students saw before an upgrade, and no later claim', async ({
   restart,
 }) => {
+  const { RESTART_LAB } = await loadNodeModel();
   const assignment = createAssignment({ id: 'a', title: 'Week 3', labs: [RESTART_LAB] });
   function toHandInFile(student: string) {
     const seen = { engine: 25, met: ['running'], failed: [] };
@@ -123,18 +124,4 @@ test('one press accepts what students saw before an upgrade, and no later claim'
   await page.getByLabel('Accept what the student saw').last().uncheck();
   await page.getByLabel('Choose files…').setInputFiles(toHandInFile('Cy'));
   await expect(page.locator('tbody tr')).toHaveText([accepted, setAside, setAside]);
-});
-
-test("an exam's settings and the result that a new one replaces are kept", async ({ restart }) => {
-  let page = await restart('#/exam');
-  await page.getByRole('radio').nth(1).check();
-  await getButton(page, 'Start the clock').click();
-  await page.getByRole('button', { name: /^Finish/ }).click();
-  await page.locator('.labs-clock ~ button').click();
-  await getButton(page, 'New exam').click();
-
-  page = await restart('#/exam');
-  await expect(page.getByRole('radio').nth(1)).toBeChecked();
-  await getButton(page, 'Previous result').click();
-  await expect(page.locator('.labs-results li')).toHaveCount(5);
 });

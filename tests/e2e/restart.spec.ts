@@ -154,6 +154,21 @@ async function listWork(): Promise<Record<string, Work>> {
         await expect(page.locator('.is-answer textarea')).toHaveValue('my answer');
       },
     },
+    "an exam's settings, and the result that a new one replaces": {
+      link: '#/exam',
+      async make(page) {
+        await page.getByRole('radio').nth(1).check();
+        await press(page, 'Start the clock');
+        await press(page, /^Finish/);
+        await page.locator('.labs-clock ~ button').click();
+        await press(page, 'New exam');
+      },
+      async find(page) {
+        await expect(page.getByRole('radio').nth(1)).toBeChecked();
+        await press(page, 'Previous result');
+        await expect(page.locator('.labs-results li')).toHaveCount(5);
+      },
+    },
     'a talk': typedText('#/talk', 'Title of the talk'),
     'a draft in the builder': typedText('#/build', 'Title'),
   };
