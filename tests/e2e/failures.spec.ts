@@ -1,7 +1,7 @@
 /** The failure table: a prediction, its story, and the way back to the user's own run. */
 
 import { speedUpMotion } from './support/fastClock';
-import { expect, open, test } from './support/test';
+import { expect, expectAccessible, open, test } from './support/test';
 
 const getCell = (page, key) => page.locator(`[data-cell="${key}"]`);
 const press = (page, name) => page.getByRole('button', { name, exact: true }).click();
@@ -15,6 +15,7 @@ test('a wrong prediction plays, is kept, and goes to Review', async ({ reloading
   await expect(sentence).toContainText('kube-scheduler is down. You scale the app up by one.');
   await expect(page.locator('#stage')).toContainText('Switched off');
   await expect(page.locator('#stage')).not.toContainText('Pending');
+  await expect(page.locator('#stage [aria-label*="undefined"]')).toHaveCount(0);
   await expect(page).toHaveURL(/failures=1\/scheduler\/scale/);
 
   await press(page, 'Yes');
@@ -112,6 +113,7 @@ test('a zone’s cell plays until its users are served again, and the table stay
   await press(page, 'Back to the table');
   await expect(page).toHaveURL(/failures=1\/nodes(&|$)/);
   await expect(getCell(page, 'zone_b/users')).toHaveAttribute('data-state', 'late');
+  await expectAccessible(page);
   expect(await page.evaluate(() => localStorage.getItem('orrery.selfTests') ?? '')).not.toContain(
     'zone_b',
   );

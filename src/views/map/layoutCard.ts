@@ -99,7 +99,11 @@ function createCard(
   const { model, texts, canOpen } = context;
   const { active, power } = model[component];
   const name = MAP_PART_NAMES[component];
-  const label = `${canOpen ? texts.open(name) : name}. ${texts.jobs[component]} ${status.candidates[0]}`;
+  const label = [
+    `${canOpen ? texts.open(name) : name}.`,
+    texts.jobs[component],
+    ...status.candidates.slice(0, 1),
+  ].join(' ');
   const isDown = power === 'restarting' || (active?.status === 'stopped' && status.isFailure);
   const box = createComponentMark(
     {
