@@ -86,7 +86,8 @@ describe('kube-scheduler', () => {
       'The power is off on `a`. Still running: `two`.',
       '1 of 3 run',
     ]);
-    expect(readText(marks, 'pending')).toContain('2 Insufficient cpu');
+    expect(readText(marks, 'pod/big')).toContain('Pending: no room');
+    expect(getMark(marks, 'pod/big').target?.label).toContain('2 Insufficient cpu');
   });
 
   test('names the plugin that gave its node the largest lead', () => {
