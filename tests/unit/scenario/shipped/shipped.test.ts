@@ -19,6 +19,7 @@ import './zoneLessons.suite';
 import '../../views/databases/stores/lessonFigure.suite';
 import '../../views/map/lessonMap.suite';
 import '../../views/apiserver/gates/lanes.suite';
+import '../../explain/comparison/shippedComparisons.suite';
 import { afterAll } from 'vitest';
 import { testOtherSeeds } from './everyRun';
 import { evictShippedRuns } from './shipped';

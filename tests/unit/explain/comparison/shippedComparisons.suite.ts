@@ -1,11 +1,11 @@
 import { groups } from 'd3-array';
-import { afterEach, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { CORE_STOPS } from '../../../../src/features/session/catalog/coursePath';
 import type { Scenario } from '../../../../src/scenario/format/types';
 import { buildExperimentInput } from '../../../../src/worker/experiments/experimentInput';
 import { createHistory } from '../../../support/components';
 import { NIGHTLY, nightlyUnless } from '../../../support/nightly';
-import { evictShippedRuns, getCachedRun, SHIPPED } from '../../scenario/shipped/shipped';
+import { getCachedRun, SHIPPED } from '../../scenario/shipped/shipped';
 import { findFalseClauses } from './claimChecks';
 import { compareAction, compareNamed, cutLesson, readSource } from './comparedRuns';
 import { listWhatIfs, type WhatIf } from './lessonHandles';
@@ -33,8 +33,6 @@ async function listFalseClauses(
   }
   return problems;
 }
-
-afterEach(evictShippedRuns);
 
 describe('a run compared with itself has no difference', () => {
   for (const scenario of SHIPPED) {
