@@ -19,8 +19,6 @@ export interface StageFinding {
   readonly outcome: StageOutcome;
   /** One sentence; '' for a stage that was not reached. */
   readonly finding: string;
-  /** A detail that supports the finding, such as the RBAC binding that allowed the request. */
-  readonly source: string;
   readonly facts: readonly string[];
 }
 
@@ -55,20 +53,15 @@ export function listStageFindings(
     name: API_STAGE_NAMES[lang][stage],
     outcome: 'ahead',
     finding: '',
-    source: '',
     facts: [],
   });
   if (trace === null) return MAIN_STAGES.map(createUnreached);
-  const toFinding = (step: Step): StageFinding => {
-    const [finding = '', source = ''] = describeStep(trace, step, texts);
-    return {
-      ...createUnreached(step.stage),
-      outcome: step.outcome,
-      facts: step.facts,
-      finding,
-      source,
-    };
-  };
+  const toFinding = (step: Step): StageFinding => ({
+    ...createUnreached(step.stage),
+    outcome: step.outcome,
+    facts: step.facts,
+    finding: describeStep(trace, step, texts),
+  });
   const shownStages = [
     ...MAIN_STAGES,
     'reading',
@@ -90,7 +83,7 @@ export function listStageFindings(
     // An error after validating admission is shown under storage. For example, an eviction checks
     // PodDisruptionBudgets in the resource's storage code.
     if (trace.stage === 'admission' && step.stage === 'storage')
-      return { ...toFinding({ ...step, outcome: 'stopped' }), source: texts.handler };
+      return toFinding({ ...step, outcome: 'stopped' });
     if (step.outcome !== 'stopped') return toFinding(step);
     const passed = toFinding({ ...step, outcome: 'passed' });
     if (step.stage === 'admission') return passed;
@@ -108,8 +101,6 @@ export function listMutatingPlugins({ steps }: RequestTrace): string[] {
   return [...new Set(authors)].filter((by) => by !== 'defaults' && by !== 'strategy');
 }
 
-type Description = readonly [finding?: string | undefined, source?: string | undefined];
-
 /** Returns the value of the fact `name`. A step's facts are strings of the form `NAME: VALUE`. */
 function getFact({ facts }: Step, name: string): string | undefined {
   const prefix = `${name}: `;
@@ -119,25 +110,19 @@ function getFact({ facts }: Step, name: string): string | undefined {
 /** Returns the user name, without a ServiceAccount's `system:serviceaccount:NAMESPACE:` prefix. */
 const getShortUserName = ({ user }: RequestTrace) => user.replace(/^system:serviceaccount:.*:/, '');
 
-function describeStep(trace: RequestTrace, step: Step, texts: FindingTexts): Description {
+function describeStep(trace: RequestTrace, step: Step, texts: FindingTexts): string {
   const { stage, outcome } = step;
   const { identity } = trace;
   const user = getShortUserName(trace);
   const isStopped = outcome === 'stopped';
-  if (outcome === 'ahead') return [];
-  if (outcome === 'idle') return [texts.idle];
+  if (outcome === 'ahead') return '';
+  if (outcome === 'idle') return texts.idle;
   if (outcome === 'waiting')
-    return [texts.waitsFor(stage === 'storage' ? 'etcd' : (getFact(step, 'plugin') ?? ''))];
+    return texts.waitsFor(stage === 'storage' ? 'etcd' : (getFact(step, 'plugin') ?? ''));
   if (stage === 'authentication' && identity)
-    return identity.user
-      ? [texts.identified(identity.user.name), texts.credentials[identity.by]]
-      : [texts.unidentified, identity.error];
-  if (stage === 'authorization') {
-    const binding = trace.bindings.find(({ isDecisive }) => isDecisive)?.title;
-    const mode = trace.decisions.at(-1)?.mode;
-    const source = isStopped && mode === 'RBAC' ? texts.noRule : (binding ?? mode);
-    return [texts.permission(user.length > MAX_NAME_LENGTH ? '' : user, trace, !isStopped), source];
-  }
+    return identity.user ? texts.identified(identity.user.name) : texts.unidentified;
+  if (stage === 'authorization')
+    return texts.permission(user.length > MAX_NAME_LENGTH ? '' : user, trace, !isStopped);
   return isStopped ? describeRejection(trace, step, texts) : describeSuccess(trace, step, texts);
 }
 
@@ -145,49 +130,36 @@ function describeRejection(
   { rejectedBy, response }: RequestTrace,
   { stage, facts }: Step,
   texts: FindingTexts,
-): Description {
-  if (rejectedBy !== '') return [texts.rejectedBy(rejectedBy)];
-  if (stage === 'validation' && facts.length > 0) {
-    const firstInvalidField = facts[0]?.split(': ')[0];
-    return [texts.invalid(facts.length), firstInvalidField];
-  }
+): string {
+  if (rejectedBy !== '') return texts.rejectedBy(rejectedBy);
+  if (stage === 'validation' && facts.length > 0) return texts.invalid(facts.length);
   const isStore = stage === 'storage' || stage === 'reading';
   const storageError = isStore ? texts.storageErrors[response?.reason ?? ''] : undefined;
-  return [storageError ?? texts.rejected];
+  return storageError ?? texts.rejected;
 }
 
-function describeSuccess(trace: RequestTrace, step: Step, texts: FindingTexts): Description {
+function describeSuccess(trace: RequestTrace, step: Step, texts: FindingTexts): string {
   const { stage, facts } = step;
-  const user = getShortUserName(trace);
   if (stage === trace.stage && /^pods\/(log|exec|attach|portforward)$/.test(trace.resource))
-    return [texts.relayed];
+    return texts.relayed;
   const version = getFact(step, 'resourceVersion');
   switch (stage) {
     case 'impersonation':
-      return [texts.impersonates(user), trace.user === user ? '' : trace.user];
-    case 'mutation': {
-      const plugins = listMutatingPlugins(trace);
-      const hasDefaults = step.changes.some(({ by }) => by === 'defaults');
-      return [
-        texts.mutated(plugins.length),
-        plugins.join(', ') || (hasDefaults ? texts.defaulted : ''),
-      ];
-    }
+      return texts.impersonates(getShortUserName(trace));
+    case 'mutation':
+      return texts.mutated(listMutatingPlugins(trace).length);
     case 'validation':
-      return [trace.mutations.length === 0 ? texts.idle : texts.valid];
+      return trace.mutations.length === 0 ? texts.idle : texts.valid;
     case 'admission':
-      return [texts.admitted];
+      return texts.admitted;
     case 'reading':
-      return [texts.read, texts.skipsAdmission];
+      return texts.read;
     case 'storage':
-      if (getFact(step, 'dryRun')) return [texts.dryRun];
-      if (trace.verb.startsWith('delete')) return [texts.deleted];
-      if (version === undefined) return [texts.handled];
-      return [
-        version === trace.existing?.metadata.resourceVersion ? texts.unchanged : texts.stored,
-        facts.at(-1),
-      ];
+      if (getFact(step, 'dryRun')) return texts.dryRun;
+      if (trace.verb.startsWith('delete')) return texts.deleted;
+      if (version === undefined) return texts.handled;
+      return version === trace.existing?.metadata.resourceVersion ? texts.unchanged : texts.stored;
     default:
-      return stage === trace.stage ? [texts.answered, facts[0]] : [facts[0] ?? texts.passed];
+      return stage === trace.stage ? texts.answered : (facts[0] ?? texts.passed);
   }
 }

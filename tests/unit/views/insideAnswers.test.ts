@@ -50,10 +50,9 @@ test.each(REQUESTS.map((row, i) => [...row, i] as const))(
     // The commands are 2 s apart from the tenth second on, so this is just before the next one.
     const trace = queryPipeline(getMoment(requests, 11.9 + 2 * i), query).trace ?? expect.fail();
     const step = listStageFindings(trace, 'en').find((item) => item.stage === stage);
-    const rows = describeEvidence(trace, step, { lang: 'en' }).rows.map(({ text, tag }) =>
-      tag ? `${text} [${tag}]` : text,
-    );
-    expect([step?.outcome, step?.finding, step?.source, ...rows].join(' ')).toMatch(expected);
+    const evidence = describeEvidence(trace, step, { lang: 'en' });
+    const rows = evidence.rows.map(({ text, tag }) => (tag ? `${text} [${tag}]` : text));
+    expect([step?.outcome, step?.finding, ...rows, evidence.title].join(' ')).toMatch(expected);
   },
 );
 

@@ -1,7 +1,6 @@
-/** The details of a request's picture: its object's versions, its credentials and its sources. */
+/** The details of a request's picture: its object's versions, its credentials and its stages. */
 
 import { describe, expect, test } from 'vitest';
-import { findingTexts } from '../../../../src/explain/request/findingTexts';
 import { describeIdentity } from '../../../../src/explain/request/identityLines';
 import { listObjectLines, listVersions } from '../../../../src/explain/request/objectLines';
 import { listStageFindings } from '../../../../src/explain/request/stageFindings';
@@ -94,7 +93,6 @@ describe('credentials', () => {
 });
 
 describe("a request's stages", () => {
-  const texts = findingTexts.en;
   const createStep = (stage: string, fields: object = {}) => ({
     stage,
     outcome: 'passed',
@@ -102,37 +100,7 @@ describe("a request's stages", () => {
     changes: [],
     ...fields,
   });
-  const decisions = [{ mode: 'Node' }, { mode: 'RBAC' }];
-  const bindings = [{ title: 'other' }, { title: 'admins', isDecisive: true }];
   const stopped = { outcome: 'stopped' };
-
-  test.each([
-    ['the decisive binding', createStep('authorization'), { decisions, bindings }, 'admins'],
-    ['the last authorizer', createStep('authorization'), { decisions }, 'RBAC'],
-    ['the lack of a rule', createStep('authorization', stopped), { decisions }, texts.noRule],
-    [
-      'the first invalid field',
-      createStep('validation', { ...stopped, facts: ['spec.a: Required', 'spec.b: Invalid'] }),
-      {},
-      'spec.a',
-    ],
-    [
-      'the defaults',
-      createStep('mutation', { changes: [{ by: 'defaults' }] }),
-      {},
-      texts.defaulted,
-    ],
-    ['nothing, if nothing has changed', createStep('mutation'), {}, ''],
-    [
-      "the authenticator's error",
-      createStep('authentication', stopped),
-      { identity: { error: 'expired' } },
-      'expired',
-    ],
-  ])('name as their source %s', (_, step, fields, source) => {
-    const trace = createTrace({ steps: [step], ...fields });
-    expect(listStageFindings(trace, 'en')).toMatchObject([{ source }]);
-  });
 
   test.each([
     [{}, false, []],
@@ -153,7 +121,7 @@ describe("a request's stages", () => {
     const trace = createTrace({ steps, stage: 'admission', response: { code: 429 } });
     expect(listStageFindings(trace, 'en')).toMatchObject([
       { stage: 'admission', outcome: 'passed' },
-      { stage: 'storage', outcome: 'stopped', source: texts.handler },
+      { stage: 'storage', outcome: 'stopped' },
     ]);
   });
 });

@@ -36,7 +36,7 @@ function createStep(
   outcome: StageFinding['outcome'],
   facts: string[] = [],
 ): StageFinding {
-  return { stage, outcome, facts, name: stage, finding: 'The finding', source: '' };
+  return { stage, outcome, facts, name: stage, finding: 'The finding' };
 }
 
 const createResponse = (message: string, isCorsAllowed = false) => ({
