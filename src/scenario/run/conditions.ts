@@ -11,6 +11,7 @@ import type {
   EventPattern,
   RunContext,
 } from '../../sim/kube/contract/contract';
+import { getShortName } from '../../sim/kube/contract/explanation';
 import type { PathCheck } from '../format/labTypes';
 import { createPathReader, getByPath, matchesCheck } from './outcome';
 
@@ -150,10 +151,6 @@ export function getMessageField(fields: object, path: string): unknown {
   const { method, path: url } = fields as Partial<Pick<ApiRequest, 'method' | 'path'>>;
   if (value !== undefined || method === undefined || url === undefined) return value;
   return getByPath(parseRequestInfo({ method, path: url }), path);
-}
-
-function getShortName(entity: string): string {
-  return entity.slice(entity.indexOf('/') + 1);
 }
 
 function matchesObject(

@@ -1,14 +1,8 @@
 /** A round of *Who is down?*: its sentence, the map, and the student's checks and answer. */
 
-import {
-  type MouseEvent,
-  type ReactElement,
-  useEffect,
-  useLayoutEffect,
-  useRef,
-  useState,
-} from 'react';
+import { type ReactElement, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { Dropdown, MenuButton } from '../../../../components/Dropdown';
+import { ignoreRepeatedClick } from '../../../../components/ignoreRepeatedClick';
 import {
   findEvidence,
   findSeparatingCheck,
@@ -88,7 +82,7 @@ export function RoundPage(props: RoundProps): ReactElement {
       className="round"
       data-over={guess !== null || undefined}
       aria-label={tableTexts.whoIsDown}
-      onClickCapture={ignoreSecondClick}
+      onClickCapture={ignoreRepeatedClick}
     >
       <p ref={sentence} className="round-sentence" role="status" tabIndex={-1}>
         {tell()}
@@ -169,9 +163,4 @@ export function RoundPage(props: RoundProps): ReactElement {
       )}
     </main>
   );
-}
-
-/** The first click may have put another button under the pointer. */
-function ignoreSecondClick(event: MouseEvent): void {
-  if (event.detail > 1) event.stopPropagation();
 }
