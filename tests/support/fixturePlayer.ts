@@ -237,8 +237,6 @@ export class FixturePlayer implements Player {
       explain: null,
       notes: [],
       scene: null,
-      schedulingAttempt: null,
-      schedulingReview: null,
       schedulingBoard: {
         pod: null,
         hasScheduler: false,

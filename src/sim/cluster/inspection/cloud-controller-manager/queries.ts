@@ -96,8 +96,6 @@ export interface CloudItem {
   /** For an existing object, its view ID. */
   readonly id: string;
   readonly name: string;
-  /** What calls name a resource of the provider. */
-  readonly subject: string;
   readonly state: CloudItemState;
   /** Values for the item's label. */
   readonly facts: readonly string[];
@@ -229,7 +227,7 @@ function createItem(
   state: CloudItemState,
   ...facts: string[]
 ): CloudItem {
-  return { id, name, subject: name, state, facts };
+  return { id, name, state, facts };
 }
 
 /**
@@ -343,7 +341,7 @@ function buildServicePairs(run: RunSnapshot, { loadBalancers }: ProviderState): 
         service
           ? toClusterItem(service)
           : createItem(`no service ${balancer?.name}`, name, 'noService'),
-        { ...resource, subject: key.replace(' ', '/') },
+        resource,
       ];
     },
   );

@@ -20,8 +20,6 @@ import {
   mergeDistributions,
 } from '../../../kube/component-base/metrics/distribution';
 import type { ProcessUsage, ScrapeTarget } from '../../../kube/component-base/metrics/processUsage';
-import type { ControllersState } from '../../../kube/controller-runtime/types';
-import { listQueueDepths } from '../../../machines/programs/clientMetrics';
 import { toScrapeTarget } from '../../../nodes/kubelet/programUsage';
 
 export interface Signals {
@@ -32,8 +30,6 @@ export interface Signals {
    * standby scheduler queues the same pods.
    */
   readonly pendingPods: number;
-  /** `workqueue_depth`, summed over all queues. */
-  readonly queueDepth: number;
 }
 
 /** `starts` is how often the process has started. Its counters are reset to zero at each start. */
@@ -46,10 +42,9 @@ interface ProcessSignals {
 export interface ApiServerSignals extends ProcessSignals, ProcessUsage {
   /** `apiserver_request_duration_seconds`, without watches and streams. */
   readonly requestDurations: Distribution;
-  /** These three are `apiserver_request_total` for all status codes, for 429, and for 5xx. */
+  /** These two are `apiserver_request_total` for all status codes, and for 429. */
   readonly responses: number;
   readonly tooManyRequests: number;
-  readonly serverErrors: number;
   /** `apiserver_flowcontrol_rejected_requests_total`. */
   readonly rejected: number;
   /** `apiserver_flowcontrol_current_inqueue_requests`. */
@@ -66,7 +61,6 @@ export function readSignals({ entities }: Pick<World, 'entities'>, at: Micros): 
   const apiServers: ApiServerSignals[] = [];
   const etcd: EtcdSignals[] = [];
   let pendingPods = 0;
-  let queueDepth = 0;
   // An entity's ID starts with its kind, which determines the type of its state.
   for (const [self, { state }] of entities) {
     if (self.startsWith('apiserver/'))
@@ -76,15 +70,12 @@ export function readSignals({ entities }: Pick<World, 'entities'>, at: Micros): 
     else if (self.startsWith('etcd/')) etcd.push(readMember(state as MemberState));
     else if (self.startsWith('scheduler/'))
       pendingPods = Math.max(pendingPods, (state as SchedulerState).queue.pods.size);
-    else if (self.startsWith('controllers/'))
-      queueDepth += sumBy(listQueueDepths(state as ControllersState), ({ value }) => value);
   }
   const hasStarted = ({ starts }: ProcessSignals) => starts > 0;
   return {
     apiServers: apiServers.filter(hasStarted),
     etcd: etcd.filter(hasStarted),
     pendingPods,
-    queueDepth,
   };
 }
 
@@ -113,7 +104,6 @@ function readServer(target: ScrapeTarget<ApiServerState>): ApiServerSignals {
     requestDurations,
     responses: countCodes(100, 599),
     tooManyRequests: countCodes(429, 429),
-    serverErrors: countCodes(500, 599),
     rejected: sumBy(counters.rejected, ({ value }) => value),
     inQueue: sumBy(inFlight, countWaitingCopies),
     ...(isRunning ? readServerUsage(target) : { cpuSeconds: 0, memoryBytes: 0 }),

@@ -70,8 +70,6 @@ export interface AttemptRef {
   /** The event in which the search ended. */
   readonly event: number;
   readonly at: Micros;
-  /** When its binding succeeds, which may be after the cursor. */
-  readonly boundAt?: Micros;
 }
 export type QueueLane = 'inFlight' | 'active' | 'backoff' | 'unschedulable' | 'gated';
 export interface QueueView {
@@ -129,8 +127,6 @@ const getAttemptIndex = createRunIndex(
     for (const { reason, data } of notes) {
       if (reason === 'scheduled' || reason === 'unschedulable')
         index.set(String(data.pod), [...(index.get(String(data.pod)) ?? []), { event: id, at }]);
-      if (reason === 'bound')
-        Object.assign(index.get(String(data.pod))?.at(-1) ?? {}, { boundAt: at });
     }
   },
 );

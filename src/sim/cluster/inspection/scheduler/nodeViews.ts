@@ -231,7 +231,6 @@ export interface ProfilesView {
     readonly tied: readonly string[];
     readonly uniformPlugins: readonly string[];
     readonly error: string | undefined;
-    readonly best: NodeReview['score'];
   }[];
   readonly rows: PackedList<{
     readonly name: string;
@@ -300,7 +299,6 @@ export function buildProfilesView(
       tied,
       error,
       uniformPlugins: findUniformScorePlugins(nodes),
-      best: nodes[0]?.score ?? null,
     })),
     rows: packList(rows),
     maxNameLength: getMaxNameLength(rows),

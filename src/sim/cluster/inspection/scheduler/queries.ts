@@ -64,17 +64,6 @@ type Reason = ExplanationReason<ReasonCode>;
 export const queryHandlers = {
   kinds: ['scheduler'],
   queries: {
-    /** Returns the result of a pod's latest scheduling attempt, or null. */
-    schedulingAttempt: ({ history, world, eventCount }, { pod }: { readonly pod: string }) =>
-      findLatestAttempt(history, world, eventCount, parsePodKey(pod) ?? pod),
-    /** Returns a pod's latest attempt with every filter's result for every node, or null. */
-    schedulingReview: ({ history, world, eventCount }, { pod }: { readonly pod: string }) => {
-      const ends = (['scheduled', 'unschedulable'] as const).flatMap(
-        (reason) =>
-          findDecisionEvent(history, world, eventCount, parsePodKey(pod) ?? pod, reason) ?? [],
-      );
-      return ends.length === 0 ? null : reviewAttemptAtEvent(history, Math.max(...ends));
-    },
     schedulingVerdicts: queryLatestVerdicts,
     schedulingPath: buildPodPath,
     schedulingBoard: lazyBoardQuery(({ queryBoard }) => queryBoard),

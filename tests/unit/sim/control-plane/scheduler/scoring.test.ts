@@ -66,7 +66,7 @@ await player.load({ scenario, seed: 1, actions: [{ at: 3_000_000, action }] });
 
 it('an action can add the first scoring expression, and an out-of-range score leaves the pod unscheduled', async () => {
   await player.seek('end');
-  expect(await player.query('schedulingReview', { pod: 'default/web' })).toMatchObject({
+  expect(await player.query('schedulingMatrix', { pod: 'default/web' })).toMatchObject({
     schedulerName: 'default-scheduler',
     node: '',
     error:

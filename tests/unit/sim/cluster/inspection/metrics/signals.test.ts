@@ -35,7 +35,6 @@ test("a server's responses are grouped by their codes, and watches do not count 
       isRunning: false,
       responses: 31,
       tooManyRequests: 2,
-      serverErrors: 4,
       requestDurations: { count: 7 },
     },
   ]);

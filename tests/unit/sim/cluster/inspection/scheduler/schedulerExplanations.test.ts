@@ -103,8 +103,7 @@ it('explains an unschedulable pod with the numbers that were compared', async ()
   const result = await player.query('explain', { selection: POD });
   const refused = await player.query('event', { id: result?.reasons[0]?.event ?? -1 });
   expect(refused?.event.label).toBe('FailedScheduling default/web');
-  const attempt = await player.query('schedulingAttempt', { pod: POD });
-  expect(attempt?.refusals).toMatchObject([
+  expect(result?.reasons.map(({ refusal }) => refusal)).toMatchObject([
     { node: 'node-a', operands: [{ resource: 'cpu', request: 1500, used: 0, allocatable: 1000 }] },
     { node: 'node-b', operands: [{ taint: 'team=x:NoSchedule' }] },
   ]);
