@@ -30,14 +30,6 @@ export function createEdit(object: KubeObject, path: FieldPath, to?: unknown): F
   };
 }
 
-/** Applies the edits in order. */
-export function applyEdits(
-  objects: readonly KubeObject[],
-  edits: readonly FieldEdit[],
-): KubeObject[] {
-  return objects.flatMap((object) => applyEditsToObject<KubeObject>(object, edits) ?? []);
-}
-
 /** Ignores edits of other objects. Returns undefined if the object is deleted. */
 export function applyEditsToObject<O extends KubeObject>(
   object: O,

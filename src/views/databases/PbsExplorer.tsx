@@ -295,7 +295,6 @@ interface PbsTexts {
   readonly gridLegend: string;
   readonly failed: string;
   readonly measured: (title: string) => string;
-  readonly columns: readonly [string, string];
 }
 
 const en: PbsTexts = {
@@ -320,7 +319,6 @@ const en: PbsTexts = {
   gridLegend: 'R to the right, W upwards; hatched: R\u00a0+\u00a0W\u00a0>\u00a0N',
   failed: 'The estimate could not be made.',
   measured: (title) => `dots: measured, ${title}`,
-  columns: ['time', 'share'],
 };
 
 const ko: PbsTexts = {
@@ -349,7 +347,6 @@ const ko: PbsTexts = {
   gridLegend: '오른쪽으로 R, 위로 W. 빗금: R\u00a0+\u00a0W\u00a0>\u00a0N',
   failed: '계산하지 못했어요.',
   measured: (title) => `점: 측정값, ${title}`,
-  columns: ['시간', '비율'],
 };
 
 export const pbsTexts = { en, ko } as const;

@@ -24,8 +24,6 @@ export interface NodeItem extends KitItem {
     readonly segments: readonly { readonly fraction: number; readonly tone: Tone }[];
     /** For example `3.5/4 CPU`. */
     readonly text: string;
-    /** The bar and its text get a line of their own. */
-    readonly isBelowName?: boolean;
   };
 }
 
@@ -95,7 +93,6 @@ function getSpaceBesideName({ name }: NodeItem, width: number, unit: number): nu
 }
 
 function isBarBelowName(node: NodeItem, width: number, unit: number): boolean {
-  if (node.requests?.isBelowName) return true;
   return node.requests !== undefined && getSpaceBesideName(node, width, unit) < BAR.minWidth * unit;
 }
 
@@ -110,18 +107,15 @@ function layoutHeader(node: NodeItem, width: number, unit: number) {
   const name = truncateText(node.name, nameSize, right - left, 'strong');
   const parts: MarkPart[] = [];
   const texts: MarkText[] = [markText(name, left, y, nameSize, 'strong')];
-  const isBelow = requests?.isBelowName === true;
-  let space =
-    getSpaceBesideName(node, width, unit) -
-    (requests && !isBelow ? BAR.minWidth * unit + inset : 0);
+  let space = getSpaceBesideName(node, width, unit) - (requests ? BAR.minWidth * unit + inset : 0);
 
   const textWidth = requests
     ? Math.max(measureText(requests.text, fontSize), 58 * unit) + 8 * unit
     : 0;
-  if (requests && (isBelow || space >= textWidth)) {
-    texts.push(markText(requests.text, right, isBelow ? 34 * unit : y, fontSize, 'right quiet'));
+  if (requests && space >= textWidth) {
+    texts.push(markText(requests.text, right, y, fontSize, 'right quiet'));
     right -= textWidth;
-    if (!isBelow) space -= textWidth;
+    space -= textWidth;
   }
   const chipWidth = 52 * unit;
   if (kubelet !== undefined && space >= chipWidth + (requests ? 8 : 4) * unit) {

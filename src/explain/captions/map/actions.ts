@@ -26,12 +26,7 @@ function nameOnMap(target: string): string | LocalizedText {
 }
 
 /** `status` is from when the action is fully applied. */
-export function describePerformed(
-  action: Action,
-  before: Status,
-  status: Status,
-  nameTarget = nameOnMap,
-): Line {
+export function describePerformed(action: Action, before: Status, status: Status): Line {
   const switched =
     describeControllerSwitch(action, before, status) ?? describeSwitch(action, before, status);
   if (switched) return switched;
@@ -40,7 +35,7 @@ export function describePerformed(
   const sentence =
     action.do === 'crash' || action.do === 'restart'
       ? describeByPhrase(action)
-      : describeUserAction(action, { isHeld, nameTarget });
+      : describeUserAction(action, { isHeld, nameTarget: nameOnMap });
   const drawing = drawRequest(action, status) ?? drawTarget(action, status);
   return { kind: 'userAction', sentence, subjects: [], ...drawing };
 }

@@ -108,7 +108,6 @@ interface QuestionTexts {
   readonly wrong: string;
   readonly actualAnswer: string;
   readonly skipped: string;
-  readonly within: (tolerance: string) => string;
   readonly tryAnotherSeed: string;
   readonly askAgain: string;
 }
@@ -132,7 +131,6 @@ const en: QuestionTexts = {
   wrong: 'Not quite',
   actualAnswer: 'the answer is',
   skipped: 'You skipped this one',
-  within: (tolerance) => `within ${tolerance}`,
   tryAnotherSeed: 'Try another seed',
   askAgain: 'Ask me again',
 };
@@ -156,7 +154,6 @@ const ko: QuestionTexts = {
   wrong: '예측과 달라요',
   actualAnswer: '실제 답',
   skipped: '건너뛴 질문이에요',
-  within: (tolerance) => `오차 ${tolerance}`,
   tryAnotherSeed: '다른 시드로 해 보기',
   askAgain: '다시 물어보기',
 };

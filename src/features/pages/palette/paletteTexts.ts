@@ -31,7 +31,6 @@ interface PaletteTexts {
   readonly examplesHome: readonly ExampleQuery[];
   readonly keys: { readonly move: string; readonly choose: string; readonly close: string };
   readonly close: string;
-  readonly open: string;
 }
 
 const en: PaletteTexts = {
@@ -76,7 +75,6 @@ const en: PaletteTexts = {
   ],
   keys: { move: 'move', choose: 'choose', close: 'close' },
   close: 'Close',
-  open: 'Find an action, an entity or a scenario',
 };
 
 const ko: PaletteTexts = {
@@ -121,7 +119,6 @@ const ko: PaletteTexts = {
   ],
   keys: { move: '이동', choose: '선택', close: '닫기' },
   close: '닫기',
-  open: '동작, 개체, 시나리오 찾기',
 };
 
 export const paletteTexts: Readonly<Record<Lang, PaletteTexts>> = { en, ko };

@@ -5,7 +5,7 @@
 
 import './activityFrame.css';
 import './frameChoices.css';
-import { type CSSProperties, type ReactElement, type ReactNode, useEffect, useRef } from 'react';
+import { type ReactElement, type ReactNode, useEffect, useRef } from 'react';
 import { chooseVariant } from '../../../hooks/pageLayout';
 import { useOrreryState } from '../../../hooks/useOrrery';
 import { useSize } from '../../../hooks/useSize';
@@ -32,8 +32,6 @@ interface Props extends ActivityBarProps {
   readonly output?: ReactNode;
   /** `QuestionOptions` with the class `frame-choices`. Null reserves the space. */
   readonly choices?: ReactNode;
-  /** On a phone, the choices are stacked in room for this many rows. With 1, they share a row. */
-  readonly choiceRows?: number;
   /** Replaces the footer, for an activity that renders a `ActivityBar` of its own. */
   readonly footer?: ReactNode;
   /** Another element is the page's main landmark, and takes the focus. */
@@ -44,7 +42,7 @@ interface Props extends ActivityBarProps {
 
 /** Fills the rest of a flex column that is as high as the window, below the page's header. */
 export function ActivityFrame(props: Props): ReactElement {
-  const { sentence, children, output, choices, choiceRows = 1, isNested = false } = props;
+  const { sentence, children, output, choices, isNested = false } = props;
   const theme = useOrreryState(({ view }) => view.theme);
   const takesFocus = useOrreryState(({ view }) => view.role === 'own') && !isNested;
   const sentenceRef = useFittedText();
@@ -70,11 +68,7 @@ export function ActivityFrame(props: Props): ReactElement {
 
   const Root = isNested ? 'div' : 'main';
   return (
-    <Root
-      className={`activity-frame ${props.className ?? ''}`}
-      style={{ '--choice-rows': choiceRows } as CSSProperties}
-      {...props.attributes}
-    >
+    <Root className={`activity-frame ${props.className ?? ''}`} {...props.attributes}>
       <div ref={sentenceRef} data-frame="sentence" aria-live="polite">
         <div>{sentence}</div>
       </div>
@@ -86,11 +80,7 @@ export function ActivityFrame(props: Props): ReactElement {
           {output}
         </div>
       )}
-      {choices !== undefined && (
-        <div data-frame="choices" data-stacked={choiceRows > 1 || undefined}>
-          {choices}
-        </div>
-      )}
+      {choices !== undefined && <div data-frame="choices">{choices}</div>}
       {props.footer ?? <ActivityBar {...props} />}
     </Root>
   );

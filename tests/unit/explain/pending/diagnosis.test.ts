@@ -17,7 +17,7 @@ import {
   buildScenarioFromDump,
   POD_ARRIVAL_SECONDS,
 } from '../../../../src/explain/pending/dumpScenario';
-import { applyEdits, formatKubectlCommand } from '../../../../src/explain/pending/edits';
+import { applyEditsToObject, formatKubectlCommand } from '../../../../src/explain/pending/edits';
 import {
   createExampleDump,
   EXAMPLE_FAILED_MESSAGE,
@@ -55,13 +55,11 @@ function diagnoseAndVerifyFixes(objects: readonly unknown[], name = 'web'): Diag
   expect(found.remedies.flat().length + found.feasible.length).toBe(found.review.nodes.length);
   for (const { node, changes, instead } of found.remedies.flat())
     for (const fix of instead.length > 0 ? [changes, instead] : [changes]) {
+      const edits = fix.flatMap((part) => part.edits);
       const after = reviewPodInDump(
         {
           ...dump,
-          objects: applyEdits(
-            dump.objects,
-            fix.flatMap(({ edits }) => edits),
-          ),
+          objects: dump.objects.flatMap((object) => applyEditsToObject(object, edits) ?? []),
         },
         name,
       );

@@ -201,16 +201,10 @@ export function* sendRequest(shell: Shell, request: RequestOptions): Program<Req
  * Sends one request and ends the command if it fails. `context` is prefixed to the server's
  * message.
  */
-export function* sendRequestOrFail<T>(
-  shell: Shell,
-  request: RequestOptions,
-  context = '',
-): Program<T> {
+export function* sendRequestOrFail<T>(shell: Shell, request: RequestOptions): Program<T> {
   const response = yield* sendRequest(shell, request);
   // The caller knows the response type.
-  return response.error === ''
-    ? (response.body as T)
-    : fatal(createRequestError(response, context));
+  return response.error === '' ? (response.body as T) : fatal(createRequestError(response));
 }
 
 /** Returns the text as it is when the editor closes. */

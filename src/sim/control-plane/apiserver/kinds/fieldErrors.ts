@@ -147,9 +147,8 @@ export function validateRequiredEnum(
   field: string,
   value: string | undefined,
   supported: readonly string[],
-  detail = '',
 ): FieldErrors {
-  return value === '' ? [required(field, detail)] : validateEnum(field, value, supported);
+  return value === '' ? [required(field)] : validateEnum(field, value, supported);
 }
 
 export function validateRange(
