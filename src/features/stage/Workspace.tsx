@@ -100,7 +100,9 @@ interface WorkspaceProps {
   readonly failures?: ReactNode;
   /** Replaces the sentence about the run. */
   readonly sentence?: ReactNode;
-  /** Set while a lab is presented. */
+  /** The task describes a Kubernetes cluster's picture, so a strip leaves it beside that picture. */
+  readonly hasTaskAside?: boolean;
+  /** Set while a guide is presented. */
   readonly slide?: TaskOverlay | undefined;
   /** Replaces the Change and Break menus. */
   readonly menus?: ReactNode;
@@ -154,7 +156,8 @@ export function Workspace(props: WorkspaceProps) {
   const storyRow = useOrreryState(getStoryRow);
   const invitedHandle = useInvitedHandle(showsTries && storyRow === undefined);
   const runHasMap = useOrreryState(hasMap);
-  const isProjectedMap = variant === 'projector' && (labRules ? slide !== undefined : runHasMap);
+  const isProjectedMap =
+    variant === 'projector' && (labRules ? slide !== undefined || !!props.hasTaskAside : runHasMap);
   const hasBareViews = useOrreryState(
     ({ run }) =>
       !!(run?.input.scenario.cluster.kube?.controlPlane ?? run?.input.scenario.lab?.opensOn),
@@ -231,6 +234,7 @@ export function Workspace(props: WorkspaceProps) {
         className={`page workspace ${variant} ${isMaximized ? 'maximized' : ''}`}
         data-dock={dockPlace}
         data-tall-dock={isDockTall || undefined}
+        data-task-aside={(props.hasTaskAside && dockPlace === 'strip') || undefined}
         data-tries={showsTries || undefined}
         data-story={storyRow}
         data-comparing={isCompared || undefined}

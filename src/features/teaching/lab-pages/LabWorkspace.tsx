@@ -207,6 +207,7 @@ function RunningLab({ run, ...props }: RunningLabProps) {
                   </TaskPane>
                 )
               }
+              hasTaskAside={!isGuide && opened.scenario.cluster.kube !== null}
               slide={slide}
               menus={<LabMenus opened={opened} onStartOver={run.startOver} />}
               tools={<StageTools lab={opened.lab} />}
