@@ -56,10 +56,11 @@ interface StageBarProps {
   readonly isHeightLimited: boolean;
   /** The Change and Break menus. */
   readonly menus?: ReactNode;
+  readonly mainButton?: ReactNode;
 }
 
 export function StageBar(props: StageBarProps): ReactElement {
-  const { hasDock, hasViews, isShort, isHeightLimited, menus } = props;
+  const { hasDock, hasViews, isShort, isHeightLimited, menus, mainButton } = props;
   // A command plays step by step only while the controls that can pause it are shown.
   useCommandRunner();
   const { labRules } = useOrrery();
@@ -98,6 +99,14 @@ export function StageBar(props: StageBarProps): ReactElement {
       <code aria-hidden="true">$</code> <span>{texts.openTerminal}</span>
     </ViewButton>
   );
+  const tools = (
+    <>
+      {(hasDock || isCalm) && <UndoButton />}
+      {isShort && terminalButton}
+    </>
+  );
+  // In a short bar, the main button takes their room.
+  const areToolsInMenu = isShort && Boolean(mainButton);
   return (
     <section
       className="stage-bar"
@@ -118,12 +127,19 @@ export function StageBar(props: StageBarProps): ReactElement {
             {isOwnRun && (!isCalm || (isTimelineChosen && !isShort)) && <BranchChip />}
             {hasMenus && menus && <div className="stage-menus">{menus}</div>}
             {labRules === undefined && <CompareButton />}
-            {(hasDock || isCalm) && <UndoButton />}
-            {isShort && terminalButton}
+            {!areToolsInMenu && tools}
           </>
         }
         hasShare={isOwnRun}
-        menu={(hasDock || isCalm || isShort) && labRules === undefined && <StartAgainButton />}
+        menu={
+          (hasDock || isCalm || isShort) &&
+          labRules === undefined && (
+            <>
+              {areToolsInMenu && tools}
+              <StartAgainButton />
+            </>
+          )
+        }
         menuGroups={
           (hasDock || shortCommand) && (
             <>
@@ -134,13 +150,15 @@ export function StageBar(props: StageBarProps): ReactElement {
           )
         }
         end={
-          !isShort &&
-          (command || terminalButton || (isCalm && !hasDock)) && (
-            <div className="bar-command">
-              {command}
-              {terminalButton}
-            </div>
-          )
+          <>
+            {!isShort && (command || terminalButton || (isCalm && !hasDock)) && (
+              <div className="bar-command">
+                {command}
+                {terminalButton}
+              </div>
+            )}
+            {mainButton}
+          </>
         }
       />
     </section>

@@ -118,6 +118,8 @@ interface WorkspaceProps {
   readonly isNested?: boolean;
   /** Leaves out the dock and the menus; `min` also the sentence, and `none` the transport too. */
   readonly compact?: 'full' | 'min' | 'none';
+  /** Ends the bar, and leads on from a run that is a part of the course. */
+  readonly mainButton?: ReactNode;
   readonly transportEnd?: ReactNode;
 }
 
@@ -301,6 +303,7 @@ export function Workspace(props: WorkspaceProps) {
                   isShort={hasShortBar(width, height)}
                   isHeightLimited={height < MIN_USERS_BAND_HEIGHT && !isColumn}
                   menus={!compact && !isColumn && menus}
+                  mainButton={props.mainButton}
                 />
               )}
               {props.transportEnd}

@@ -22,6 +22,7 @@ import { Header } from '../../stage/Header';
 import { runCommand } from '../../stage/keyboardCommands';
 import { SettingsGroups } from '../../stage/SettingsGroups';
 import { Workspace } from '../../stage/Workspace';
+import { MainButton } from '../../tools/bar/MainButton';
 import { useFeed } from '../../tools/timeline/useFeed';
 import { summaryTexts } from './summaryTexts';
 
@@ -64,11 +65,7 @@ export default function WhatIfPage(): ReactElement {
     focusPictureIfLost();
     return () => void requestAnimationFrame(focusPictureIfLost);
   }, []);
-  const backButton = (
-    <button type="button" className="btn primary what-if-back" onClick={goBack}>
-      {useOrreryState(getBackLabel)}
-    </button>
-  );
+  const backLabel = useOrreryState(getBackLabel);
   return (
     <div className="run-page what-if-page">
       <Header
@@ -81,10 +78,12 @@ export default function WhatIfPage(): ReactElement {
             <span>{whatIfTexts[lang].title}</span>
           </>
         }
-      >
-        {backButton}
-      </Header>
-      <Workspace notices={<Notice />} tools={<ScriptedActionNote />} transportEnd={backButton} />
+      />
+      <Workspace
+        notices={<Notice />}
+        tools={<ScriptedActionNote />}
+        mainButton={<MainButton label={backLabel} isPrimary onPress={goBack} />}
+      />
     </div>
   );
 }

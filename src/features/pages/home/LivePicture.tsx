@@ -14,6 +14,8 @@ import { runCommand } from '../../stage/keyboardCommands';
 import { TeachGroup } from '../../stage/SettingsGroups';
 import { useWorkspaceTexts } from '../../stage/texts';
 import { Workspace } from '../../stage/Workspace';
+import { OpeningButton } from './OpeningButton';
+import { useIsChapterOpening } from './useIsChapterOpening';
 
 // Imported here and not by the home page, whose first load would list all of its files.
 const OwnApp = lazyComponent(() => import('./own-app/OwnApp'), { isPage: true });
@@ -35,7 +37,10 @@ function LiveRun({ id }: { readonly id: string }) {
     useOrreryState(({ view }) => view.letterKeys),
   );
   const hasFailures = useOrreryState(offersFailures);
-  return <Workspace triesId={id} failures={hasFailures ? null : undefined} />;
+  const mainButton = useIsChapterOpening() && <OpeningButton />;
+  return (
+    <Workspace triesId={id} failures={hasFailures ? null : undefined} mainButton={mainButton} />
+  );
 }
 
 /** The run's entries in the More menu. */

@@ -15,6 +15,7 @@ import { REVIEW_LINK, useReviewCounts } from '../../session/saved-work/testHisto
 import { useIsStopDone } from '../../session/saved-work/useIsStopDone';
 import { isFirstHourNext } from './isFirstHourNext';
 import { useHomeTranslate } from './texts';
+import { useIsChapterOpening } from './useIsChapterOpening';
 
 interface Props {
   readonly className?: string;
@@ -27,6 +28,8 @@ interface Props {
 export default function ResumeLink(props: Props): ReactNode {
   const translate = useHomeTranslate();
   const { due } = useReviewCounts();
+  // A chapter's opening has its main button in the bar, as its lessons do.
+  const isInBar = useIsChapterOpening() && props.isMain;
   return (
     <>
       {props.isMain && due > 0 && (
@@ -34,7 +37,7 @@ export default function ResumeLink(props: Props): ReactNode {
           {translate('home.review')} <b>{due}</b>
         </a>
       )}
-      <NextStopLink {...props} />
+      {!isInBar && <NextStopLink {...props} />}
     </>
   );
 }
@@ -49,7 +52,6 @@ function NextStopLink({ className, isMain, children }: Props): ReactNode {
   const latest = findLatestStop(visits);
   const stop = next && latest && describeStop(next, lessons);
   if (!stop || (isMain && isFirstHourNext(visits))) return children;
-  const mainLabel = latest.kind === 'picture' ? 'home.course' : 'home.continue';
   return (
     <a
       className={className}
@@ -58,7 +60,7 @@ function NextStopLink({ className, isMain, children }: Props): ReactNode {
       onClick={() => recordStopVisit(store, stop)}
     >
       <span>
-        {isMain ? translate(mainLabel) : translate('home.next', { title: stop.title[lang] })}
+        {isMain ? translate('home.continue') : translate('home.next', { title: stop.title[lang] })}
       </span>
       <span aria-hidden="true"> →</span>
     </a>

@@ -1,22 +1,17 @@
 /** Fills the bar for an activity, and ends it with the one worded button that leads on. */
 
 import './activityBar.css';
-import { type ButtonHTMLAttributes, type ReactElement, type ReactNode, useContext } from 'react';
+import { type ReactElement, type ReactNode, useContext } from 'react';
 import { getWindowSize } from '../../../hooks/pageLayout';
 import { useOrreryState } from '../../../hooks/useOrrery';
 import { useSize } from '../../../hooks/useSize';
 import { Bar, MIN_FULL_BAR_WIDTH, PlaybackButton } from '../bar/Bar';
+import { MainButton, type MainButtonProps } from '../bar/MainButton';
 import { ChapterBarContext } from './chapterBarContext';
 
-export interface FrameButton {
-  readonly label: string;
-  readonly onPress: () => void;
-  readonly isPrimary?: boolean | undefined;
-  readonly isDisabled?: boolean | undefined;
+export interface FrameButton extends MainButtonProps {
   /** The back button shows its label beside its arrow, because it does more than go back. */
   readonly isWorded?: boolean | undefined;
-  readonly attributes?: ButtonHTMLAttributes<HTMLButtonElement> &
-    Readonly<Record<`data-${string}`, string | number | boolean | undefined>>;
 }
 
 export interface PlayButton extends FrameButton {
@@ -88,23 +83,5 @@ function SideButton({ slot, icon, button }: SideButtonProps): ReactElement {
       onClick={() => onPress()}
       {...attributes}
     />
-  );
-}
-
-function MainButton(button: FrameButton): ReactElement {
-  const { label, onPress, isPrimary, isDisabled, attributes } = button;
-  return (
-    <div className="bar-main">
-      <button
-        type="button"
-        className={isPrimary ? 'btn primary' : 'btn'}
-        data-frame="forward"
-        disabled={isDisabled}
-        onClick={() => onPress()}
-        {...attributes}
-      >
-        {label}
-      </button>
-    </div>
   );
 }
