@@ -91,12 +91,17 @@ function layoutCount(
     const place = findPlace(mark.width, mark.height);
     return place ? moveTo(mark, getCenter(place)) : [];
   });
-  if (alone.length === 0 && !isStage) {
-    // A side without room has its count anywhere, with the names of its members.
-    const named = label(`${names.join(', ')}: ${short}`);
-    const places = listPlaces(named, centers, bounds);
-    return space.placeFirst(places.map((place) => moveTo(named, getCenter(place))));
+  // A side without room has its count nearby, with the names of its members.
+  const placeNamed = (text: string): Mark[] => {
+    const named = label(text);
+    const place = findNearestPlace(named.width, named.height, centers, bounds, [...space.taken]);
+    return place ? space.placeAll([moveTo(named, getCenter(place))]) : [];
+  };
+  if (isStage && !context.isUpright && borders.length > 0 && alone.length < counts.length) {
+    const named = placeNamed(`${names.join(', ')} · ${full}`);
+    if (named.length > 0) return named;
   }
+  if (alone.length === 0) return placeNamed(`${names.join(', ')}: ${short}`);
   const text = describeCount(context, names, needed, borders);
   if (text === undefined) return space.placeAll(alone.slice(0, 1));
   const note = createLabelMark(
@@ -168,6 +173,11 @@ const findCountPlace = memoizeByValue(
     if (borders.length === 0 || (usual && isOnSide(usual))) return usual;
     return listPlaces(size, side, bounds).find((box) => isFree(box) && isOnSide(box));
   },
+);
+
+const findNearestPlace = memoizeByValue(
+  (width: number, height: number, side: readonly Point[], bounds: Area, taken: Area[]) =>
+    listPlaces({ width, height }, side, bounds).find(createFreeSpace(bounds, taken).isFree),
 );
 
 /** The places of the grid, those nearest to the side's members first. */
