@@ -23,17 +23,6 @@ export function setAttrs<E extends BaseType, D>(
   });
 }
 
-/** Sets the text of elements that have no other children. */
-export function setTexts<E extends BaseType, D>(
-  selection: Selection<E, D, BaseType, unknown>,
-  value: AttrValue | AttrAccessor<D>,
-): void {
-  selection.each(function write(datum, index, nodes) {
-    if (this instanceof Element)
-      setText(this, String(resolveValue(value, datum, index, nodes) ?? ''));
-  });
-}
-
 function resolveValue<D>(
   value: AttrValue | AttrAccessor<D>,
   datum: D,
