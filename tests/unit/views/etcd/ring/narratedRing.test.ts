@@ -61,6 +61,15 @@ test('the count of the majority keeps its place when the leader is cut off', () 
   expect(getDistance(before, after)).toBeLessThan(1);
 });
 
+test.each([
+  [969, 396],
+  [1030, 500],
+  [690, 520],
+])('a leader that is cut off is said to have no quorum, in %i by %i', (width, height) => {
+  const marks = draw(cutOff, 3.1, true, { bounds: area(0, 0, width, height) });
+  expect(getText(find(marks, 'count e3'))).toMatch(/1 of 5: no quorum$/);
+});
+
 test('the slider says the range from which timers are drawn', () => {
   const read = (history: History) => getText(find(draw(history, 3), 'timeout'));
   expect(read(written)).toBe('Election timeout 1–2 s');
