@@ -46,6 +46,11 @@ describe('a search over events', () => {
     expect(findEvents(events, 'commit', 1500)).toEqual([0]);
   });
 
+  it('goes to the nearest match in the given direction', () => {
+    expect(findNextMatch([0, 2, 5, 7], 2, 1)).toBe(5);
+    expect(findNextMatch([0, 2, 5, 7], 5, -1)).toBe(2);
+  });
+
   it('wraps around at both ends', () => {
     expect(findNextMatch([0, 2], 0, 1)).toBe(2);
     expect(findNextMatch([0, 2], 2, 1)).toBe(0);

@@ -117,6 +117,16 @@ function findCoveredMembers(marks: readonly Mark[]): string[] {
   );
 }
 
+/** Small areas along the marks' paths. */
+function sampleLines(marks: readonly Mark[]) {
+  return marks.flatMap(({ x, y, parts }) => {
+    const points = [...parts[0].path.matchAll(/(-?[\d.]+) (-?[\d.]+)/g)].map((match) => {
+      return { x: x + Number(match[1]), y: y + Number(match[2]) };
+    });
+    return [...pairs(points, sampleLine).flat(), ...points.map((at) => centerArea(at, 8))];
+  });
+}
+
 const MOST_CROWDED = ['minority-leader', 'own-term', 'split'];
 
 testCases(LESSONS, ({ id }) => MOST_CROWDED.includes(id))(
@@ -227,12 +237,7 @@ test.each([
   [7, 25],
 ])("on a phone, neither a border nor a client's wire touches a caption: step %i", (step, count) => {
   const marks = openCommandStep('minority-leader', step)(PHONE);
-  const lines = pick(marks, /^border$|^client\/\S+ link$/).flatMap(({ x, y, parts }) => {
-    const points = [...parts[0].path.matchAll(/(-?[\d.]+) (-?[\d.]+)/g)].map((match) => {
-      return { x: x + Number(match[1]), y: y + Number(match[2]) };
-    });
-    return [...pairs(points, sampleLine).flat(), ...points.map((at) => centerArea(at, 8))];
-  });
+  const lines = sampleLines(pick(marks, /^border$|^client\/\S+ link$/));
   const captions = pick(marks, /^(index of )?etcd\/e\d( role| term| log|\/)/);
   expect(captions).toHaveLength(count);
   expect(captions.filter((mark) => lines.some((box) => areasOverlap(box, mark)))).toEqual([]);
@@ -410,4 +415,14 @@ test('no client stands on a wire between two members on a phone', () => {
   const clients = pick(marks, CLIENTS);
   expect(clients).toHaveLength(3);
   expect(clients.filter((client) => wires.some((wire) => areasOverlap(wire, client)))).toEqual([]);
+});
+
+test("on a phone, the quorum counts keep a margin from the clients' wires", () => {
+  const marks = openCommandStep('minority-leader', 7)(PHONE);
+  const wires = sampleLines(pick(marks, /^client\/\S+ link$/));
+  const touches = pick(marks, /^count /).map((count) => {
+    const box = centerArea(getCenter(count), count.width + 10, count.height + 5);
+    return wires.some((wire) => areasOverlap(wire, box));
+  });
+  expect(touches).toEqual([false, false]);
 });
