@@ -9,7 +9,8 @@ export const LESSON_FIELDS: readonly FieldGroup[] = [
     fields: {
       id: 'Keeps links to the step working. It has up to 32 lowercase letters, digits and hyphens, starts with a letter, is unique in its lesson, and is not `summary`.',
       stop: 'The time up to which the step plays. Every step but an experiment needs `stop` and `clauses`.',
-      clauses: "The parts of the step's text. Each is a text, or a map with `say`.",
+      clauses:
+        'The text of the step, as a list of up to three parts: `["One.", "Two."]`. To keep a part gray until a time, write it as `{ say: "Two.", when: 5s }`.',
       'clauses.en': 'The clause in English.',
       'clauses.ko': 'The clause in Korean.',
       'clauses.say': 'A text or, in one clause of a step, a list of variants.',
@@ -80,21 +81,22 @@ export const LESSON_FIELDS: readonly FieldGroup[] = [
     title: 'Questions',
     paths: ['lesson.ask'],
     fields: {
-      kind: 'The student picks an option (`choice`), clicks something in the picture (`entity`), sorts the options (`order`) or enters a `number`.',
+      kind: 'The student picks an option (`choice`, the default), clicks something in the picture (`entity`), sorts the options (`order`) or enters a `number`.',
       question: "The question. It can use only the step's own facts.",
       options:
-        'For `choice` and `order`: what the student picks from or sorts. An option without `if` and `because` can be a plain text.',
+        'What the student picks from or, with `kind: order`, sorts. An option without `if` and `because` can be a plain text.',
       'options.text': 'The words of the option.',
       'options.if':
-        'For `choice`: the first option whose test holds is right. The last option needs none.',
-      'options.because': 'For `choice`: what a student sees who wrongly picks this option.',
-      'options.moment': 'For `order`: the right order is that in which these moments happened.',
-      answer: 'For `entity` and `number`: the fact that is the right answer.',
-      among: 'For `entity`: what the student can click. A pod is named like `default/web`.',
-      others: 'For `entity`: texts that replace `because` for individual wrong answers.',
-      unit: 'For `number`: the unit of the answer. Omit it for a plain number.',
-      tolerance: 'For `number`: how far off an answer may be, in the same unit.',
-      at: 'The entity or layer that a `choice` is about.',
+        'A test of the run, such as `{ path: pods.ready, equals: 3 }`. The first option whose test holds is right. The last option needs none.',
+      'options.because': 'What a student sees who picks this option when it is wrong.',
+      'options.moment':
+        'With `kind: order`, the right order is that in which these moments happened.',
+      answer: 'With `kind: entity` or `kind: number`, the fact that is the right answer.',
+      among: 'With `kind: entity`, what the student can click. A pod is named like `default/web`.',
+      others: 'With `kind: entity`, texts that replace `because` for individual wrong answers.',
+      unit: 'With `kind: number`, the unit of the answer. Omit it for a plain number.',
+      tolerance: 'With `kind: number`, how far off an answer may be, in the same unit.',
+      at: 'The entity or layer that a question with `kind: choice` is about.',
       because: 'What a student sees who is wrong.',
       explain:
         'The explanation that appears with the answer. In a lesson with a figure, the next step gives it.',

@@ -7,7 +7,7 @@ export const TIMELINE_FIELDS: readonly FieldGroup[] = [
     title: 'Timeline entries',
     paths: [...getActionPaths()],
     fields: {
-      do: 'The name of the action.',
+      do: 'The action, such as `crash`, `restart`, `partition`, `heal`, `put` or `kubectl`.',
       at: 'The time of the action.',
       when: 'The action happens the first time that this condition holds.',
       plus: 'Delays the action by this much.',
