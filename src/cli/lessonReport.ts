@@ -61,7 +61,9 @@ export function formatLessonReport(
     summary === null
       ? []
       : formatSummary(summary, resolveFacts(history, getBranch, summary.facts), material, render);
-  const lines = [render(title), render(description), ...steps, '', ...summaryLines];
+  // A document without a summary has its title as its description.
+  const heading = new Set([render(title), render(description)]);
+  const lines = [...heading, ...steps, '', ...summaryLines];
   return `${lines.map((line) => line.trimEnd()).join('\n')}\n`;
 }
 
