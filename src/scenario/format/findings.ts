@@ -162,6 +162,17 @@ function reportUnknownFields(schema: Schema, issue: Issue, parent: DocumentPath)
           key,
         ),
       );
+      // In braces, YAML reads the words after an unquoted comma as a key without a value.
+      const isRestOfText = Object(fields)[key] === null && /\s|[.!?]$/.test(key);
+      if (isRestOfText && !known.includes(name)) {
+        const message = `the comma before "${key}" ends the text`;
+        return {
+          path: [...parent, key],
+          message,
+          fix: 'put the whole text in quotation marks',
+          atKey: true,
+        };
+      }
       const fix = known.includes(name)
         ? `add a space after the colon: ${name}: ${value}`
         : owner !== undefined

@@ -166,6 +166,11 @@ test.each([
 
 test.each([
   ['stop: 9s', 'stop: 9 seconds', '27 .*write a time such as 2s'],
+  [
+    /clauses: ."Three.*/,
+    'clauses: [{ say: One, and two. }]',
+    '15 the comma before "and two." ends',
+  ],
   ['stop: 9s', 'stop: 30s', '27 .*increase "until"'],
   ['crash, target: leader', 'partition, groups: [[e1, e2], [e3, e4]]', '10 .*write members: 4'],
   [', equals: 1', '', '23 this test has no comparison'],
