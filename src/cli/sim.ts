@@ -7,6 +7,7 @@ import { MAX_RUN_MICROS } from '../scenario/format/schema';
 import type { RunInput } from '../scenario/format/types';
 import { LINE_INTERVAL_MICROS } from '../scenario/labs/readLab';
 import { listProofSeeds } from '../scenario/labs/seedRanges';
+import { findCutSentences } from '../scenario/read/cutSentences';
 import { findScenarioWarnings } from '../scenario/read/warnings';
 import { attachAppliedFiles } from '../scenario/run/appliedFiles';
 import { toMoveActions } from '../scenario/run/levelMoves';
@@ -172,6 +173,9 @@ async function runSim(options: ReturnType<typeof readOptions>, io: Io): Promise<
     options,
   );
   for (const warning of findScenarioWarnings(input.scenario)) io.err(`${formatFinding(warning)}\n`);
+  if (options.lessonLang !== null && loaded.text !== null)
+    for (const warning of findCutSentences(loaded.text, options.lessonLang))
+      io.err(`${formatFinding(warning)}\n`);
   for (const gap of findUnmodeledSettings(input.scenario))
     io.err(`${formatFinding({ ...gap, atKey: false })}\n`);
   if (options.link) {

@@ -29,6 +29,7 @@ import {
   findExperimentWarnings,
   playExperiments,
 } from '../worker/experiments/experimentChecks';
+import { findCommandMistakes } from '../worker/lessons/commandMistakes';
 import { findLessonGaps } from '../worker/lessons/lessonGaps';
 import { resolveAllAnswers, resolveLessonStep } from '../worker/lessons/lessonResolver';
 import { findLessonWarnings } from '../worker/lessons/lessonWarnings';
@@ -120,8 +121,10 @@ export async function simulate(
   // require it.
   for (const refused of history.refusedInputs)
     io.err(`${formatFinding({ ...refused, atKey: false })}\n`);
-  for (const warning of findLessonWarnings(history, getBranch))
+  for (const warning of findLessonWarnings(history, getBranch, lessonLang ?? 'en'))
     if (!warning.mayBeIntentional) io.err(`${formatFinding(warning)}\n`);
+  for (const warning of lessonLang ? findCommandMistakes(history, lessonLang) : [])
+    io.err(`${formatFinding(warning)}\n`);
   for (const warning of (material?.experiments ?? []).flatMap(findExperimentWarnings))
     io.err(`${formatFinding(warning)}\n`);
   const protocols = reportProtocols(history, options.historiesDir);

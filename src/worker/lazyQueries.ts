@@ -227,17 +227,21 @@ const playerQueryHandlers: {
       request.at === undefined ? world : history.worldAt(history.getEventCountAt(request.at)),
       request,
     ),
-  async lessonWarnings({ history, getPresetBranch }) {
-    const [{ findLessonWarnings }, { computeLessonMaterial, findMaterialProblems }] =
-      await Promise.all([
-        import('./lessons/lessonWarnings'),
-        import('./real-cluster/lessonMaterial'),
-      ]);
+  async lessonWarnings({ history, getPresetBranch }, { lang }) {
+    const [
+      { findLessonWarnings },
+      { findCommandMistakes },
+      { computeLessonMaterial, findMaterialProblems },
+    ] = await Promise.all([
+      import('./lessons/lessonWarnings'),
+      import('./lessons/commandMistakes'),
+      import('./real-cluster/lessonMaterial'),
+    ]);
     const material = await computeLessonMaterial(history, getPresetBranch);
     return [
-      ...findLessonWarnings(history, getPresetBranch),
+      ...findLessonWarnings(history, getPresetBranch, lang),
       // A reader's seed or actions may change names and results, so only the author is warned.
-      ...findMaterialProblems(material).map((item) => ({
+      ...[...findCommandMistakes(history, lang), ...findMaterialProblems(material)].map((item) => ({
         ...item,
         mayBeIntentional: true as const,
       })),

@@ -173,6 +173,7 @@ async function prefetchModules(): Promise<void> {
     import('./terminal/failedCommands'),
     import('../migrations/migrateRun'),
     import('./lessons/lessonWarnings'),
+    import('./lessons/commandMistakes'),
     import('./lessons/scenarioChecks'),
     import('./run/repeatedRequest'),
     import('./findWorker'),

@@ -355,10 +355,20 @@ export function evaluateRunTest(
   return outcome !== null && matchesCheck(test, outcome);
 }
 
-export type PathTest = Extract<RunTest, { readonly path: string }>;
+type PathTest = Extract<RunTest, { readonly path: string }>;
+
+/** Replaces each `all` with the tests in it. */
+export function flattenTest(test: RunTest | null): RunTest[] {
+  if (test === null) return [];
+  return 'all' in test ? test.all.flatMap(flattenTest) : [test];
+}
+
+export function collectPathTests(test: RunTest | null): PathTest[] {
+  return flattenTest(test).filter((each) => 'path' in each);
+}
 
 /** Null if the test's moment never occurred. */
-function getTestedOutcome(
+export function getTestedOutcome(
   history: History,
   branchOf: BranchLookup,
   test: PathTest,
@@ -373,7 +383,7 @@ function getTestedOutcome(
  * In another branch, `reveal` means the time of the reveal in the active branch, whatever has
  * happened there by then.
  */
-export function resolveTestMoment(
+function resolveTestMoment(
   run: History,
   at: MomentRef | 'end' | 'reveal',
   reveal: RevealPosition | null,
@@ -385,14 +395,19 @@ export function resolveTestMoment(
 }
 
 /** Durations are compared in milliseconds, as they are printed. */
+export function getComparedValue(fact: FactValue): number | string {
+  return (
+    factToNumber(fact, 'ms') ??
+    (fact.kind === 'member' ? fact.name : 'value' in fact ? fact.value : '')
+  );
+}
+
 function matchesFactTest(
   fact: FactValue | undefined,
   { above, below, equals }: Extract<RunTest, { fact: string }>,
 ): boolean {
   if (fact === undefined) return false;
-  const value =
-    factToNumber(fact, 'ms') ??
-    (fact.kind === 'member' ? fact.name : 'value' in fact ? fact.value : '');
+  const value = getComparedValue(fact);
   return (
     (above === undefined || Number(value) > above) &&
     (below === undefined || Number(value) < below) &&

@@ -1,30 +1,37 @@
+import type { Lang } from '../../i18n/text';
 import type { BranchLookup } from '../../player/branchCache';
 import type { History } from '../../player/history';
 import { resolveMoment } from '../../player/moments';
 import type { DocumentPath } from '../../scenario/format/findings';
-import type { LessonStep, MomentRef, RunTest, Scenario } from '../../scenario/format/types';
-import { getAllByPath, getByPath, getOutcome } from '../../scenario/run/outcome';
+import type { LessonStep, MomentRef, Scenario } from '../../scenario/format/types';
+import { getAllByPath, getByPath } from '../../scenario/run/outcome';
 import { formatSuggestion } from '../../sim/base/text/suggest';
 import type { LessonWarning } from '../protocol/types';
 import {
+  collectPathTests,
   evaluateRunTest,
-  type PathTest,
+  getTestedOutcome,
   resolveAnswer,
   resolveReveal,
-  resolveTestMoment,
 } from './lessonResolver';
+import { findTypeMismatches } from './typeMismatches';
 
 /**
  * Finds problems in a lesson's questions and clauses that only a complete run reveals. `findLessonGaps`
  * reports steps that never occur.
  */
-export function findLessonWarnings(history: History, branchOf: BranchLookup): LessonWarning[] {
+export function findLessonWarnings(
+  history: History,
+  branchOf: BranchLookup,
+  lang: Lang = 'en',
+): LessonWarning[] {
   return history.input.scenario.lesson.flatMap((step, i) =>
     resolveMoment(history, step.stop) === null
       ? []
       : [
           ...checkOrder(history, i),
           ...findMissingMoments(history, step),
+          ...findTypeMismatches(history, branchOf, i, lang),
           ...checkQuestion(history, branchOf, i),
         ].map((warning) => ({
           ...warning,
@@ -75,11 +82,6 @@ function findMissingMoments(history: History, { scene, ask }: LessonStep): Lesso
   );
 }
 
-function collectPathTests(test: RunTest | null): PathTest[] {
-  if (test === null) return [];
-  return 'all' in test ? test.all.flatMap(collectPathTests) : 'path' in test ? [test] : [];
-}
-
 function checkQuestion(history: History, branchOf: BranchLookup, index: number): LessonWarning[] {
   const { lesson } = history.input.scenario;
   const question = lesson[index]?.ask;
@@ -99,11 +101,9 @@ function checkQuestion(history: History, branchOf: BranchLookup, index: number):
   const testedValues: string[] = [];
   // A typo in a path would make another option the correct one.
   const missingPaths = question.options.flatMap(({ if: test }, j) =>
-    collectPathTests(test).flatMap(({ path, at, branch }) => {
-      const run = branchOf(branch) ?? history;
-      const moment = resolveTestMoment(run, at, run === history ? reveal : null, reveal.at);
-      const outcome =
-        moment && getOutcome(run.worldAt(moment.eventCount), run.runContext, moment.at);
+    collectPathTests(test).flatMap((pathTest) => {
+      const { path } = pathTest;
+      const outcome = getTestedOutcome(history, branchOf, pathTest, reveal);
       const value = getAllByPath(outcome, path).find((each) => each !== undefined);
       if (value !== undefined) {
         testedValues.push(`${path} is ${JSON.stringify(value)}`);

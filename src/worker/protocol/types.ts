@@ -10,7 +10,7 @@ import type { FeedStop } from '../../explain/feed/feedStops';
 import type { WorkloadHistory } from '../../explain/object-history/workloadHistory';
 import type { MarkedChange } from '../../explain/standing-changes/standingChange';
 import type { CommandSearch } from '../../explain/why/types';
-import type { LocalizedText } from '../../i18n/text';
+import type { Lang, LocalizedText } from '../../i18n/text';
 import type { BreakHit, BreakSpec } from '../../player/breakpoints';
 import type { ProofClaim, ProofResult } from '../../player/fingerprint';
 import type { Change } from '../../player/patch';
@@ -393,7 +393,7 @@ export interface Queries
   /** The run's answer to the question of a zero-based lesson step. */
   answer: { request: { readonly lessonStep: number }; response: QuestionAnswer | null };
   /** Warnings about the lesson's questions and clauses. Requires a complete run. */
-  lessonWarnings: { request: Record<never, never>; response: readonly LessonWarning[] };
+  lessonWarnings: { request: { readonly lang: Lang }; response: readonly LessonWarning[] };
   /** The lines of the commands at these times that fail, as far as the run is computed. */
   failedCommands: { request: { readonly times: readonly number[] }; response: readonly string[] };
   /** The scene of a zero-based lesson step; null if it has none or its moments never occurred. */

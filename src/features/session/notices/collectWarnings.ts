@@ -40,6 +40,6 @@ export async function collectRunWarnings(
     ...documentWarnings,
     ...gaps,
     ...refused.map((warning) => ({ ...warning, atKey: false })),
-    ...(shouldQuery ? ((await query('lessonWarnings', {}).catch(logError)) ?? []) : []),
+    ...(shouldQuery ? ((await query('lessonWarnings', { lang }).catch(logError)) ?? []) : []),
   ];
 }

@@ -15,6 +15,7 @@ import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { formatLink, type LinkViewState } from '../../../protocols/link/link';
 import type { Problem } from '../../../scenario/format/types';
 import { withAppOpening } from '../../../scenario/own-app/appScenario';
+import { findCutSentences } from '../../../scenario/read/cutSentences';
 import { locateFindings, parseScenario } from '../../../scenario/read/yaml';
 import { MAX_SCENARIO_BYTES } from '../../../sim/kube/config/inputLimits';
 import { BUILDER_PAGE, NEW_LESSON_PAGE } from '../../../store/appLocation';
@@ -116,6 +117,7 @@ interface DraftEditorProps {
 function DraftEditor({ draft, hasLesson, hasLab }: DraftEditorProps) {
   const { store, session, address } = useOrrery();
   const labels = useBuilderTexts();
+  const lang = useOrreryState(({ view }) => view.lang);
   const { name, text } = draft;
   const draftKey = useDrafts((state) => state.draftKey);
   const editor = useRef<YamlEditorHandle>(null);
@@ -136,14 +138,20 @@ function DraftEditor({ draft, hasLesson, hasLab }: DraftEditorProps) {
   const isValid = problems.length === 0;
   const diagnostics = useMemo(
     () =>
-      (isValid ? locateFindings(deferredDraft.text, warnings) : problems)
+      (isValid
+        ? locateFindings(deferredDraft.text, [
+            ...warnings,
+            ...findCutSentences(deferredDraft.text, lang),
+          ])
+        : problems
+      )
         .map((finding) => ({
           ...finding,
           message: `${finding.message}; ${finding.fix}`,
           isWarning: isValid,
         }))
         .sort((a, b) => a.line - b.line),
-    [isValid, deferredDraft.text, warnings, problems],
+    [isValid, deferredDraft.text, warnings, problems, lang],
   );
   const answerFindings = useMemo(
     () =>
@@ -258,7 +266,7 @@ function DraftEditor({ draft, hasLesson, hasLab }: DraftEditorProps) {
                     {labels.line(line)}
                   </button>
                   {i < diagnostics.length ? (
-                    <span lang="en">{message}</span>
+                    <span lang={/[가-힣]/.test(message) ? 'ko' : 'en'}>{message}</span>
                   ) : (
                     <span className="hint-text">{message}</span>
                   )}
