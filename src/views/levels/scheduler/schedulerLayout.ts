@@ -44,7 +44,7 @@ const WAIT_WIDTH = { narrow: 84, wide: 136 };
 const DOORSTEP = { height: 42, padding: 3 };
 /** The cross that deletes a pod in the live pictures, in a ring at the pod's upper right. */
 const EVICT_HANDLE = { inset: 13, space: 20, fontSize: 15 };
-const CLOCK_INSET = { x: 26, y: 15 };
+const CLOCK_INSET = { x: 26, y: 17 };
 
 export function layoutSchedulerPicture(input: SchedulerPictureInput): Mark[] {
   return layoutScene(toPictureScene(input), input.canvas, input.lang).marks;
