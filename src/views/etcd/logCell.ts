@@ -16,6 +16,8 @@ export interface LogEntry extends Omit<LogEntryItem, 'text'> {
   readonly term: number | null;
   /** Such as `x=1`. Empty for an entry that is not worth naming. */
   readonly write: string;
+  /** The write needs the whole cell, so only the band's color tells the term. */
+  readonly hidesTerm?: boolean;
   /** The write was acknowledged, and then overwritten. */
   readonly isLost?: boolean;
 }
@@ -33,10 +35,11 @@ const TERM_TONES: readonly Tone[] = ['w4', 'w0', 'w1', 'w2'];
 
 /** The write is left out if `bounds` has no room for it. A lost one is red and struck through. */
 export function createLogCell(entry: LogEntry, bounds: Area, fontSize: number): Mark {
-  const { term, write, isLost } = entry;
+  const { term, write, isLost, hidesTerm } = entry;
   const { width, height } = bounds;
   const middle = (height + BAND_HEIGHT * fontSize) / 2;
-  const texts = [markText(formatTerm(term), PADDING * fontSize, middle, fontSize, 'mono')];
+  const termText = markText(formatTerm(term), PADDING * fontSize, middle, fontSize, 'mono');
+  const texts = hidesTerm ? [] : [termText];
   const writeX = getWriteX(entry, fontSize);
   // Half a pixel allows for rounding in a width that was measured for this cell.
   const hasWrite = write !== '' && measureLogCell(entry, fontSize) <= width + 0.5;
@@ -81,6 +84,7 @@ export function formatTerm(term: number | null): string {
   return term === null ? '?' : `T${term}`;
 }
 
-function getWriteX({ term }: LogEntry, fontSize: number): number {
+function getWriteX({ term, hidesTerm }: LogEntry, fontSize: number): number {
+  if (hidesTerm) return PADDING * fontSize;
   return (PADDING + WRITE_GAP) * fontSize + measureText(formatTerm(term), fontSize, 'mono');
 }

@@ -60,7 +60,10 @@ export function listLogEnd(context: RingContext, member: MemberView, width: numb
     const entry = { ...describeCell(context, member, cell), index, term, write: '' };
     if (show.has('details') && !isNamedEntry(cell)) return entry;
     const room = width - measureLogCell(entry, fontSize) - fontSize / 2;
-    return { ...entry, write: shortenKey(label, fontSize, room) };
+    const write = shortenKey(label, fontSize, room);
+    // A lesson about values shows the value whole, rather than its term.
+    if (write === label || !show.has('values')) return { ...entry, write };
+    return { ...entry, hidesTerm: true, write: shortenKey(label, fontSize, width - fontSize) };
   });
   if (!show.has('empty')) return entries;
   const named = entries.map((entry) => ({ ...entry, write: entry.write || texts.figure.empty }));
