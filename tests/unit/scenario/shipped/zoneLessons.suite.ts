@@ -195,9 +195,10 @@ test('the verdict is about the pod that was tried last, even if another is newer
   const slot = marks.find(
     ({ key, texts }) => key.startsWith('left ') && texts[0].text.startsWith('report'),
   );
-  expect(marks.find(({ key }) => key.startsWith('line ')).key).toContain(
-    `strong ${slot.x + slot.width / 2} `,
-  );
+  const arrow = marks.find(({ key }) => key.startsWith('line/'));
+  const startX = arrow.x + Number.parseFloat(arrow.parts[0].path.slice(1));
+  expect(startX).toBeCloseTo(slot.x + slot.width / 2, 1);
+  expect(arrow.parts[0].stroke).toBe('tone');
 });
 
 test('the queue of the experiment in zone-spread empties from its front', async () => {

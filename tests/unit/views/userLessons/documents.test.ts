@@ -92,7 +92,7 @@ const CHECKS: Record<string, (picture: Picture, isPhone: boolean) => void> = {
  */
 const SHRUNK_LABEL_SIZES = {
   gate: { laptop: 12, phone: 9.5, projector: 14 },
-  stores: { laptop: 12, projector: 13 },
+  stores: { laptop: 12.5, projector: 16.5 },
 };
 
 test.each(Object.keys(CHECKS))('%s shows its layers, and fits every screen', async (name) => {
