@@ -24,6 +24,8 @@ const EXPERIMENTS = readdirSync('public/scenarios').flatMap((name) => {
   );
 });
 
+const EDITIONS = JSON.parse(readFileSync('src/scenario/editions/editions.json', 'utf8'));
+
 const PRESSES = {
   mouse: (control) => control.click(),
   async touch(control) {
@@ -60,7 +62,9 @@ for (const { lesson, id, experiment } of EXPERIMENTS)
         const press = PRESSES[input];
         await page.setViewportSize({ width, height });
         await reduceMotion(page);
-        await open(page, `#/s/${lesson}?s=${id}&lang=${lang}&theme=${theme}`);
+        // A link without an edition may open an earlier one, whose experiment has another solution.
+        const edition = EDITIONS[lesson].at(-1).id;
+        await open(page, `#/s/${lesson}?ed=${edition}&s=${id}&lang=${lang}&theme=${theme}`);
         await waitForExperiment(page, 'set');
         await page.evaluate(() => document.fonts.ready.then(window.orrery.settled));
         const { boxes } = await measureExperiment(page);
