@@ -5,6 +5,7 @@ import { load } from 'js-yaml';
 import { startBroker } from '../compat/classroom';
 import { addGesture, linkToExperimentLesson } from '../support/experimentLesson';
 import { NIGHTLY, nightlyUnless } from '../support/nightly';
+import { linkToCurrentStep } from './support/editions';
 import { measureExperiment, waitForExperiment } from './support/experiment';
 import {
   enableSaveData,
@@ -23,8 +24,6 @@ const EXPERIMENTS = readdirSync('public/scenarios').flatMap((name) => {
     step.experiment?.showMe ? { lesson: name.replace('.yaml', ''), ...step } : [],
   );
 });
-
-const EDITIONS = JSON.parse(readFileSync('src/scenario/editions/editions.json', 'utf8'));
 
 const PRESSES = {
   mouse: (control) => control.click(),
@@ -62,9 +61,7 @@ for (const { lesson, id, experiment } of EXPERIMENTS)
         const press = PRESSES[input];
         await page.setViewportSize({ width, height });
         await reduceMotion(page);
-        // A link without an edition may open an earlier one, whose experiment has another solution.
-        const edition = EDITIONS[lesson].at(-1).id;
-        await open(page, `#/s/${lesson}?ed=${edition}&s=${id}&lang=${lang}&theme=${theme}`);
+        await open(page, `${linkToCurrentStep(lesson, id)}&lang=${lang}&theme=${theme}`);
         await waitForExperiment(page, 'set');
         await page.evaluate(() => document.fonts.ready.then(window.orrery.settled));
         const { boxes } = await measureExperiment(page);

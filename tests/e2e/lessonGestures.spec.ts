@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { load } from 'js-yaml';
 import { encodePayload } from '../../src/protocols/link/payload';
 import { nightlyUnless } from '../support/nightly';
+import { linkToCurrentStep } from './support/editions';
 import { expect, open, reduceMotion, test } from './support/test';
 
 const readLesson = (id) => load(readFileSync(`public/scenarios/${id}.yaml`, 'utf8'));
@@ -36,7 +37,7 @@ for (const id of LESSON_IDS)
     for (const [index, { gesture }] of lesson.entries()) {
       if (gesture === undefined) continue;
       const { things = [''] } = gesture;
-      await open(page, `#/s/${id}?s=${lesson[index - 1].id}`);
+      await open(page, linkToCurrentStep(id, lesson[index - 1].id));
       await expectStep(page, index);
       if (lesson[index - 1].ask) await page.locator('[data-option="1"]').click();
       for (const { press, ...size } of INPUTS) {
