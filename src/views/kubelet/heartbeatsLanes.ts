@@ -167,6 +167,17 @@ function layoutReplacementLabel(ctx: StripContext, lane: Area, pod: PodStrip): M
   return text ? [createLabelMark(item, { x, y: lane.y + lane.height / 2 })] : [];
 }
 
+/**
+ * While a lesson asks about a StatefulSet's replacement, the pods of a node that has come back give
+ * up their rows.
+ */
+export function listShownPods({ show, now }: StripContext, node: NodeStrip): NodeStrip['pods'] {
+  const isAsking = show.has('heirs') && show.has('stateful') && !show.has('namesakes');
+  const intervals = show.has('grace') ? node.intervals : [];
+  const hasProblem = intervals.some(({ from, to }) => from <= now && (to ?? Infinity) > now);
+  return isAsking && intervals.length > 0 && !hasProblem ? [] : node.pods;
+}
+
 export function buildPodRows(
   ctx: StripContext,
   { replacement, ...pod }: NodeStrip['pods'][number],
@@ -231,7 +242,8 @@ export function buildPodRows(
     isCreated || !isStateful
       ? ctx.view.zones.flatMap(({ nodes }) => nodes).find(({ name }) => name === replacement?.node)
       : undefined;
-  if (targetNode?.pods.some(({ uid }) => uid === replacement?.uid)) return ownRows;
+  const podsThere = targetNode ? listShownPods(ctx, targetNode) : [];
+  if (podsThere.some(({ uid }) => uid === replacement?.uid)) return ownRows;
   function layoutReplacement(lane: Area): Mark[] {
     if (targetNode && !isCreated) return [];
     const key = `heir ${pod.uid}`;

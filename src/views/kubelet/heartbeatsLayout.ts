@@ -33,6 +33,7 @@ import {
   getBarStyle,
   getPodName,
   layoutInterval,
+  listShownPods,
   type StripContext,
   type StripRow,
 } from './heartbeatsLanes';
@@ -217,16 +218,11 @@ function buildNodeRows(ctx: StripContext, node: NodeStrip, isTimed: boolean): St
       });
     }),
   ];
-  // While a lesson asks about a StatefulSet's replacement, the pods of a node that has come back
-  // give up their rows.
-  const isAsking = show.has('heirs') && show.has('stateful') && !show.has('namesakes');
-  const isBack = intervals.length > 0 && state === undefined;
-  const pods = isAsking && isBack ? [] : node.pods;
   return [
     ...(isTimed ? [createStopwatchRow(ctx, node)] : []),
     { layer: 'beats', draw: drawNodeLane },
     ...(node.taints.length > 0 ? [{ layer: 'taints', draw: drawTaintLane }] : []),
-    ...pods.flatMap((pod) => buildPodRows(ctx, pod, node.silentSince !== null)),
+    ...listShownPods(ctx, node).flatMap((pod) => buildPodRows(ctx, pod, node.silentSince !== null)),
     ...(node.morePods > 0
       ? [createRemarkRow(ctx, 'pods', `more ${id}`, ...labels.morePods(node.morePods))]
       : []),

@@ -206,9 +206,11 @@ testStepTexts(
     expect(asked).toMatch(/silent for \d+ s node-2 web \S+ ready/);
     expect(asked).not.toContain('NotReady');
     expect(noticed).toMatch(/node-2 .*50 s NotReady.* node-3 .*50 s NotReady/);
-    expect(replaced).toMatch(/taint eviction controller new pod on node-1 .* a new db-0\? node-3/);
+    // The seed decides between node-1 and the node that has come back.
+    expect(replaced).toMatch(/new pod on node-[13] /);
+    expect(replaced).toMatch(/taint eviction controller .* a new db-0\? .*node-3/);
     expect(stuck).toMatch(/the name is taken node-3/);
-    expect(freed).toMatch(/gone .*node-3 .*db-0/);
+    expect(freed).toMatch(/gone (.*node-3 .*db-0|new pod on node-1 db-0)/);
   },
 );
 
