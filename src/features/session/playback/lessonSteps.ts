@@ -54,9 +54,16 @@ export function previousLessonStep(context: CommandContext): void | Promise<void
   return navigate(context, -1, goToPreviousStop);
 }
 
-export function goToLessonStep(context: CommandContext, index: number): void {
-  const { run } = context.store.getState();
-  jumpTo(context, run && getLessonStepStop(run.lesson.steps, index));
+export function goToLessonStep(context: CommandContext, index: number): void | Promise<void> {
+  const isKnown = ({ run }: State) => run?.lesson.steps[index]?.isPending !== true;
+  function jump(): void {
+    const { run } = context.store.getState();
+    jumpTo(context, run && getLessonStepStop(run.lesson.steps, index));
+  }
+  if (isKnown(context.store.getState())) return jump();
+  return computeUntilKnown(context, isKnown).then(() => {
+    if (!context.turn.signal.aborted) jump();
+  });
 }
 
 /** Without lesson steps, a Kubernetes run supplies its own stops. */
@@ -71,7 +78,7 @@ function navigate(
   if (run === null) return;
   if (stops === null || run.input.scenario.cluster.kube == null) {
     if (direction < 0 || isNextStopKnown(store.getState())) return goToStop(context, stops);
-    return computeNextStop(context).then(() => {
+    return computeUntilKnown(context, isNextStopKnown).then(() => {
       if (!turn.signal.aborted) goToStop(context, getGenericStops(store.getState()));
     });
   }
@@ -99,11 +106,14 @@ function isNextStopKnown(state: State): boolean {
 }
 
 /** Computes a slice at a time, so that a slow device stops where a fast one does. */
-async function computeNextStop({ store, session }: CommandContext): Promise<void> {
+async function computeUntilKnown(
+  { store, session }: CommandContext,
+  isKnown: (state: State) => boolean,
+): Promise<void> {
   const { run, instant } = store.getState();
   const slice = Math.ceil(instant.end.at / MAX_STOPS_PER_RUN);
   let until = run?.computedUntil ?? 0;
-  while (until <= instant.end.at && !isNextStopKnown(store.getState())) {
+  while (until <= instant.end.at && !isKnown(store.getState())) {
     until += Math.max(1, slice);
     await session.query('compute', { until }).catch(logError);
   }

@@ -174,6 +174,8 @@ test('random commands under random delays end as they do for a patient user', as
   const examples = [
     // A seek before a link's time is reached must not stop at a question before that time.
     onSlowDevice('t=4s', 40, (session) => session.seek({ at: 1e6 })),
+    // A step's dot must work before the run is computed that far.
+    onSlowDevice('t=0s', 40, (session) => session.goToLessonStep(2)),
     // Next must not take the uncomputed part of a branch for one without events.
     onSlowDevice(
       't=2s&free=1',
