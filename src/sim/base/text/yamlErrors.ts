@@ -49,6 +49,20 @@ export function findEntityError(text: string): YamlError | null {
   );
 }
 
+/** A template's `{{ name }}` is a map whose key is a map. Other such keys are placed at `start`. */
+export function toMapKeyError(text: string, start: number): YamlError {
+  const placeholder = /(?<=[-:,[] )\{\{([^{}\n]{1,200})\}\}/.exec(text);
+  const entry = placeholder ? `${JSON.stringify(placeholder[1]?.trim())}:interface {}(nil)` : '';
+  return {
+    message: `yaml: invalid map key: map[interface {}]interface {}{${entry}}`,
+    offset: placeholder?.index ?? start,
+    goLineShift: null,
+    hint: placeholder
+      ? `${placeholder[0]} is a template's placeholder; render the template first, or write the value`
+      : 'a key is itself a map; look for a missing colon or a stray character',
+  };
+}
+
 function translate(text: string, reason: string, at: number): GoError {
   for (const [pattern, message, lineShift] of DIRECT_TRANSLATIONS) {
     const match = pattern.exec(reason);
