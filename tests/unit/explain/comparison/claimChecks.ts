@@ -727,5 +727,16 @@ export function findUntoldShortage({ difference, from, ...sources }: Compared): 
     measureTime(run, [from, settledAt], ({ world }) => matches(readyPods(world, name).length));
   if (clause.values.count > usual || measure(other, (count) => count !== usual) > 0) return [];
   const whole = measure(own, (count) => count < usual);
+  // An app without any ready pod outranks a shortage that is over within 15 s.
+  const isDowntime = clause.key.endsWith('.noReadyPods') && whole < 15e6;
+  if (
+    isDowntime &&
+    isRounded(
+      measure(own, (count) => count === 0),
+      time,
+      200_000,
+    )
+  )
+    return [];
   return isRounded(whole, time, 200_000) ? [] : [`${sentence.en} (the whole is ${whole})`];
 }
