@@ -11,8 +11,8 @@ import {
 import { listClaims } from '../../../../support/claims';
 import { MILD_CHANGES, SEVERE_CHANGES } from '../../../../support/standingChanges';
 import { testCases } from '../../../../support/testCases';
+import { MAP_CHECKS } from '../map/checks';
 import { playInAllViews, WORK } from './allViews';
-import { WORK_STOP_CHECKS } from './checks';
 
 const [QUOTA, NO_QUOTA] = [true, false].map((isOn) => createRuleAction('admission', isOn));
 const [OUTAGE, NO_OUTAGE] = [true, false].map((outage) => ({ do: 'cloud', outage }));
@@ -147,7 +147,7 @@ testCases([...IN_CI, ...AT_NIGHT], (it) => IN_CI.includes(it))(
     for (const { claim = [], at, eventCount } of views[0].captions)
       for (const [{ key, values }] of listClaims(claim, [])) {
         if (!key.startsWith('workStops.')) continue;
-        const check = WORK_STOP_CHECKS[key];
+        const check = MAP_CHECKS[key];
         expect.soft(check(values, readMoment(at, eventCount)), key).toBe(true);
         if (
           /stillWaits|podRejected|noRights|cloudQuotaFull|cannotCross|probeFails|notStarted|gateUnmet/.test(
