@@ -6,6 +6,7 @@ import { CORE_CHAPTERS, listCoreLessons } from '../../src/features/session/catal
 import { formatLink, type Link, parseLink } from '../../src/protocols/link/link';
 import { COMPONENT_PICTURES } from '../../src/store/panelSelectors';
 import { nightlyUnless } from '../support/nightly';
+import { linkToCurrentStep } from './support/editions';
 import { waitForExperiment } from './support/experiment';
 import { speedUpMotion } from './support/fastClock';
 import { findPageProblems } from './support/pageShapes';
@@ -148,7 +149,7 @@ async function openPicture(page: Page, id: string, panel?: string): Promise<Link
   const step = (await readScenario(id)).lesson.findLast(
     ({ experiment, ask }) => !experiment && !ask,
   );
-  await open(page, await linkToStep(id, step.id));
+  await open(page, `${linkToCurrentStep(id, step.id)}&lang=en`);
   await page.keyboard.press('`');
   await expect(page).toHaveURL(/whatif=/);
   return (await parseLink(new URL(page.url()).hash)).link;
@@ -156,11 +157,12 @@ async function openPicture(page: Page, id: string, panel?: string): Promise<Link
 
 /** Switches a node or a member off at the link's moment, and compares. */
 async function linkToComparison({ route, view }: Link, settings: Link['view']) {
-  const cluster = route.id === HOME ? null : (await readScenario(route.id)).cluster;
+  const { cluster = null, until = Infinity } =
+    route.id === HOME ? {} : await readScenario(route.id);
   const node = cluster === null ? 'node-a' : cluster.kube?.kubelets[0]?.name;
   const action = crash(cluster?.lab ? 'n1' : (node ?? 'leader'));
   const { k, fingerprint, checksums, ...kept } = view;
-  const t = view.t + 1;
+  const t = Math.min(view.t + 1, until);
   const { packActions } = await loadNodeModel();
   const actions = packActions([{ at: t, action, isTouch: true }]);
   return formatLink({ route, view: { ...kept, ...settings, t, actions, beside: 'without' } });

@@ -5,6 +5,7 @@ import { load } from 'js-yaml';
 import { encodePayload } from '../../src/protocols/link/payload';
 import { nightlyUnless } from '../support/nightly';
 import { linkToCurrentStep } from './support/editions';
+import { clickToRule } from './support/experiment';
 import { expect, open, reduceMotion, test } from './support/test';
 
 const readLesson = (id) => load(readFileSync(`public/scenarios/${id}.yaml`, 'utf8'));
@@ -28,6 +29,13 @@ const INPUTS = [
 const expectStep = (page, number) =>
   expect(page.locator('.step-text p').first()).toHaveAttribute('data-step', String(number));
 
+/** The lesson's own picture, and the gesture in it, come back after an experiment's rule. */
+async function passExperiment(page) {
+  const phase = await page.locator('.experiment').getAttribute('data-phase');
+  if (phase !== 'rule') await clickToRule(page);
+  await page.keyboard.press('PageDown');
+}
+
 test.use({ hasTouch: true });
 
 for (const id of LESSON_IDS)
@@ -43,6 +51,7 @@ for (const id of LESSON_IDS)
       for (const { press, ...size } of INPUTS) {
         await page.setViewportSize(size);
         await page.evaluate(() => window.orrery.settled());
+        if (lesson[index - 1].experiment) await passExperiment(page);
         await expect(page.locator('[data-gesture]')).toHaveCount(things.length);
         for (const thing of things) await press(page.locator(`[data-gesture="${thing}"]`));
         await expectStep(page, index + 1);
