@@ -3,7 +3,7 @@
  * Revisions and work keys hash the stored form, so compute them from that.
  */
 
-import { asFields, type Fields, isJsonObject } from '../sim/base/kernel/json';
+import { asFields, type Fields, isJsonObject, omitKeys } from '../sim/base/kernel/json';
 
 /** The fields at the top of a document. */
 export const ENGINE_FIELDS = ['engine', 'startEngine'];
@@ -39,14 +39,14 @@ export function dropDocumentEngines(document: unknown): unknown {
   }
   const { lab } = document;
   return convertFields({
-    ...omit(document, ENGINE_FIELDS),
-    ...(isJsonObject(lab) && { lab: omit(lab, LAB_FIELDS) }),
+    ...omitKeys(document, ENGINE_FIELDS),
+    ...(isJsonObject(lab) && { lab: omitKeys(lab, LAB_FIELDS) }),
   });
 }
 
 /** Converts one action, as a document, a link or a script holds it. */
 export function dropActionEngines(action: unknown): unknown {
-  return isJsonObject(action) ? omit(action, ACTION_FIELDS) : action;
+  return isJsonObject(action) ? omitKeys(action, ACTION_FIELDS) : action;
 }
 
 /** Returns a guide in the form whose hash is the key of a student's work, and any other as it is. */
@@ -61,8 +61,4 @@ export function toKeyedDocument(document: unknown): unknown {
 /** Returns the form in which earlier releases hashed the document, if it is that of a lesson's task. */
 export function toEarlierTask(document: unknown): unknown {
   return { engine: TASK_ENGINE, ...asFields(document) };
-}
-
-function omit(fields: Fields, keys: readonly string[]): Fields {
-  return Object.fromEntries(Object.entries(fields).filter(([key]) => !keys.includes(key)));
 }

@@ -1,7 +1,7 @@
 /** Reads the direct effects of an action on processes and on the network. */
 
 import { countMembers, diagnoseQuorum } from '../../diagnosis/etcd/quorum';
-import { isProcessRunning } from '../../diagnosis/instances';
+import { getName, isProcessRunning } from '../../diagnosis/instances';
 import { getAction } from '../../player/directActions';
 import type { History } from '../../player/history';
 import type { Micros, Note, SimEvent } from '../../sim/base/kernel/types';
@@ -11,7 +11,7 @@ import type { RequestRecord } from '../../sim/nodes/host/serviceTypes';
 import { FAULTS, REPAIRS } from '../facts/causeRules';
 import type { Fact } from '../facts/types';
 import { findOutage } from './outages';
-import { getName, getStore } from './storeWork';
+import { getStore } from './storeWork';
 import { createWork, type Work } from './work';
 
 /** The action itself, at the moment when it has taken effect, attached to its target. */

@@ -3,6 +3,7 @@
  * cluster.
  */
 
+import { getName } from '../../diagnosis/instances';
 import type { Note, SimEvent } from '../../sim/base/kernel/types';
 import type { StoreRequestKind } from '../facts/commandFacts';
 import type { FactValues } from '../facts/reader';
@@ -52,7 +53,6 @@ interface StoreMessage {
 /** How long after a request its copies are still followed. */
 const REPLICATION_MICROS = 1_000_000;
 
-export const getName = (entity: string) => entity.slice(entity.lastIndexOf('/') + 1);
 /** Returns `etcd` or `lab/LANE`. */
 export const getStore = (entity: string) => entity.slice(0, entity.lastIndexOf('/'));
 

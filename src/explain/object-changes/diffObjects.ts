@@ -1,9 +1,7 @@
 /** The difference between two versions of an object, as the YAML lines that changed. */
 
-import { isJsonObject, isSameJson } from '../../sim/base/kernel/json';
+import { type Fields, isJsonObject, isSameJson } from '../../sim/base/kernel/json';
 import { formatYaml, UNFOLDED_STYLE } from '../../sim/base/text/yamlWriter';
-
-type Fields = Readonly<Record<string, unknown>>;
 
 /** Bookkeeping that changes with every write, or that repeats the object. */
 const HIDDEN_FIELDS: ReadonlySet<string> = new Set([

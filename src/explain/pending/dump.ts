@@ -1,6 +1,7 @@
 /** Reads a cluster dump from a user's files. */
 
 import * as v from 'valibot';
+import type { Fields } from '../../sim/base/kernel/json';
 import { cleanOutput } from '../../sim/base/text/cleanup';
 import { findCommandNamespaces, withDefaultNamespace } from '../../sim/base/text/hereDocuments';
 import { KINDS } from '../../sim/control-plane/apiserver/kinds';
@@ -256,8 +257,6 @@ function createLineLocator(text: string) {
     return { line, text: (text.slice(from, from + 120).split('\n')[0] ?? '').trim() };
   };
 }
-
-type Fields = Readonly<Record<string, unknown>>;
 
 function asRecord(value: unknown): Fields {
   // Any object can be read as a record of unknown values.

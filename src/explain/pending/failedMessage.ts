@@ -1,5 +1,6 @@
 /** Parses a message that lists why nodes, or an autoscaler's node groups, reject a pod. */
 
+import { sumBy } from '../../sim/base/kernel/lists';
 import {
   EARLY_FILTER_STAGES,
   FILTER_STAGES,
@@ -137,7 +138,7 @@ export function readFailedMessage(text: string) {
     tail,
     isCut: cursor.isCut,
     earlier: head.earlier,
-    counted: sum(fragments.map(({ count }) => count ?? 0)),
+    counted: sumBy(fragments, ({ count }) => count ?? 0),
     order,
     ...computeFunnel(
       hasOrder ? nodes : null,
@@ -346,7 +347,7 @@ function computeFunnel(
     const counts = (summaryFragment === undefined ? stageFragments : [summaryFragment]).map(
       ({ count }) => count ?? nodes,
     );
-    const max = sum(counts);
+    const max = sumBy(counts, Number);
     return stageFragments.length === 0
       ? []
       : {
@@ -358,7 +359,7 @@ function computeFunnel(
         };
   });
   const total = (bound: keyof CountRange, from: number, to?: number) =>
-    sum(refused.slice(from, to).map((item) => item[bound]));
+    sumBy(refused.slice(from, to), (item) => item[bound]);
   const silent = Math.max(0, nodes - total('most', 0));
   // A scheduler that stops at a node's first rejection cannot have written these counts.
   if (total('least', 0) > nodes) return { funnel: [], silent };
@@ -369,8 +370,4 @@ function computeFunnel(
     most: Math.min(total('most', i + 1) + slack, nodes - total('least', 0, i + 1)),
   }));
   return { funnel, silent };
-}
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, value) => total + value, 0);
 }

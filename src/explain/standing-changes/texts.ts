@@ -4,17 +4,13 @@
  */
 
 import { type Gate, MAX_PODS } from '../../actions/gateActions';
-import type { LocalizedText } from '../../i18n/text';
+import { inBothLanguages, type LocalizedText } from '../../i18n/text';
 import type { StandingChange } from './standingChange';
 
 type TagTexts = Pick<StandingChange, 'text' | 'shortText'>;
 
 function createTagTexts(text: LocalizedText, shortText = text): TagTexts {
   return { text, shortText };
-}
-
-function verbatim(text: string): LocalizedText {
-  return { en: text, ko: text };
 }
 
 function describeState(name: string, { en, ko }: LocalizedText): TagTexts {
@@ -24,8 +20,8 @@ function describeState(name: string, { en, ko }: LocalizedText): TagTexts {
 
 function shortenFlag(name: string, value: string): LocalizedText {
   if (name === 'disable-admission-plugins') return { en: `${value} off`, ko: `${value} 끔` };
-  if (name === 'cors-allowed-origins') return verbatim('CORS');
-  return verbatim(name === 'authorization-mode' ? value : `--${name}`);
+  if (name === 'cors-allowed-origins') return inBothLanguages('CORS');
+  return inBothLanguages(name === 'authorization-mode' ? value : `--${name}`);
 }
 
 /** The texts for switching on or off the rule of each of the API server's request stages. */
@@ -42,7 +38,10 @@ export const RULE_TEXTS: Readonly<Record<Gate, Readonly<Record<'on' | 'off', Tag
     off: createTagTexts({ en: 'Bob lost his role', ko: 'Bob의 롤 없음' }),
   },
   mutation: {
-    on: createTagTexts({ en: 'Default CPU request', ko: '기본 CPU 요청' }, verbatim('LimitRange')),
+    on: createTagTexts(
+      { en: 'Default CPU request', ko: '기본 CPU 요청' },
+      inBothLanguages('LimitRange'),
+    ),
     off: createTagTexts({ en: 'No LimitRange', ko: 'LimitRange 없음' }),
   },
   validation: {
@@ -85,11 +84,11 @@ export const changeTexts = {
   /** The controller's whole name does not fit its manager's card on a phone. */
   shortCloudNodeLeftOut: { en: 'Cloud node left out', ko: '클라우드 노드 빠짐' },
   object: (kind: string, name: string) =>
-    createTagTexts(verbatim(`${kind} ${name}`), verbatim(kind)),
+    createTagTexts(inBothLanguages(`${kind} ${name}`), inBothLanguages(kind)),
   flag: (name: string, value: string | undefined) =>
     value === undefined
       ? createTagTexts({ en: `No --${name}`, ko: `--${name} 없음` })
-      : createTagTexts(verbatim(`--${name}=${value}`), shortenFlag(name, value)),
+      : createTagTexts(inBothLanguages(`--${name}=${value}`), shortenFlag(name, value)),
   selfSigned: createTagTexts(
     { en: 'Self-signed certificate', ko: '자체 서명 인증서' },
     { en: 'Self-signed', ko: '자체 서명' },
@@ -127,7 +126,7 @@ export const changeTexts = {
       {
         MostAllocated: { en: 'Packs pods', ko: '파드 집중' },
         LeastAllocated: { en: 'Spreads pods', ko: '파드 분산' },
-      }[name] ?? verbatim(name),
+      }[name] ?? inBothLanguages(name),
     ),
   cordon: (node: string) =>
     createTagTexts(
@@ -135,7 +134,7 @@ export const changeTexts = {
       { en: 'closed', ko: '통제됨' },
     ),
   added: (kind: keyof typeof KOREAN_NODE_FIELDS, node: string, text: string) =>
-    createTagTexts(verbatim(`${node}: ${text}`), { en: kind, ko: KOREAN_NODE_FIELDS[kind] }),
+    createTagTexts(inBothLanguages(`${node}: ${text}`), { en: kind, ko: KOREAN_NODE_FIELDS[kind] }),
   removed: (kind: keyof typeof KOREAN_NODE_FIELDS, node: string, text: string) =>
     createTagTexts(
       { en: `${node}: no ${text}`, ko: `${node}: ${text} 없음` },

@@ -16,6 +16,7 @@ import {
   getProgramName,
 } from '../../diagnosis/components/processes';
 import { diagnosePendingStart, diagnoseRestart } from '../../diagnosis/components/staticContainers';
+import { getName } from '../../diagnosis/instances';
 import type { LocalizedText } from '../../i18n/text';
 import { findDirectAction } from '../../player/directActions';
 import type { MemberState } from '../../sim/control-plane/etcd/types';
@@ -29,7 +30,6 @@ import { readLog } from './changeLog';
 import { showObject } from './evidence';
 import { getFiles, matchInputs, suspectFiles } from './fileChanges';
 import { collect, createStartSuspect, pickLatest, type Suspects, type WhyFinding } from './finding';
-import { getNameFromId } from './ids';
 import { findJournalLine } from './logs';
 import {
   type ContainerTrouble,
@@ -57,7 +57,7 @@ import { WHY_TEXTS } from './texts';
 
 /** Returns a process's display name, such as `kube-scheduler on cp-1` or `etcd member e2`. */
 export function labelProcess(scope: Scope, entity: string): LocalizedText {
-  const [program, name] = [getProgramName(entity), getNameFromId(entity)];
+  const [program, name] = [getProgramName(entity), getName(entity)];
   const given = program === 'etcd' && scope.getState<MemberState>(entity)?.config.announced?.name;
   const hasPeers = given && scope.getState<MemberState>(entity)?.raft.config.voters.length !== 1;
   if (hasPeers) return WHY_TEXTS.member(given);

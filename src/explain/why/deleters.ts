@@ -4,6 +4,7 @@
  */
 
 import { hasCondition } from '../../diagnosis/conditions';
+import { getName } from '../../diagnosis/instances';
 import type { LocalizedText } from '../../i18n/text';
 import { memoizeByIdentity } from '../../sim/base/kernel/memoize';
 import { SECOND } from '../../sim/base/kernel/time';
@@ -19,7 +20,6 @@ import { labelProcess } from './components';
 import { DELETER_TEXTS as TEXTS } from './deleterTexts';
 import { formatNamespaceFlag, formatObjectName } from './evidence';
 import type { WhyFinding } from './finding';
-import { getNameFromId } from './ids';
 import { listOwners } from './podSpecs';
 import { Scope } from './scope';
 import { joinSentences } from './statusTexts';
@@ -147,7 +147,7 @@ function explainPreemption({ past, object, node }: Deletion): Reason | undefined
     ({ reason, data }) =>
       reason === 'preempted' && (data.victims as string[]).includes(getObjectKey(object)),
   );
-  return note && TEXTS.preempted(getNameFromId(String(note.data.pod)), node);
+  return note && TEXTS.preempted(getName(String(note.data.pod)), node);
 }
 
 function explainGarbageCollection({ past, object }: Deletion): Reason | undefined {

@@ -11,6 +11,7 @@ import {
   listEtcdMembers,
 } from '../../diagnosis/etcd/members';
 import { diagnoseQuorum } from '../../diagnosis/etcd/quorum';
+import { getName } from '../../diagnosis/instances';
 import { toMemberId } from '../../sim/base/network/memberId';
 import type { MemberState } from '../../sim/control-plane/etcd/types';
 import type { RequestBody } from '../../sim/kube/etcd-api/messages';
@@ -24,7 +25,6 @@ import {
   type Suspects,
   type WhyFinding,
 } from './finding';
-import { getNameFromId } from './ids';
 import { findLogLine } from './logs';
 import { findCuts } from './network';
 import {
@@ -54,7 +54,7 @@ function findRequest(scope: Scope, matches: (request: { op: string; member?: str
 
 /** Like `checkProcess`, but also explains a member that never started, or that its peers reject. */
 function checkMemberProcess(scope: Scope, entity: string): WhyFinding | null {
-  const name = getNameFromId(entity);
+  const name = getName(entity);
   const added = diagnoseAddedMember(scope, entity, () =>
     findRequest(scope, ({ op, member }) => op === 'memberAdd' && member === name),
   );
@@ -73,7 +73,7 @@ function checkMemberProcess(scope: Scope, entity: string): WhyFinding | null {
 export function checkRemoval(scope: Scope, entity: string): WhyFinding | null {
   const { starts = 0 } = scope.getState<MemberState>(entity) ?? {};
   if (starts === 0) return null;
-  const name = getNameFromId(entity);
+  const name = getName(entity);
   // A request may give the member's ID instead of its name.
   const removal =
     findRequest(scope, ({ op, member }) => op === 'memberRemove' && member === name) ??

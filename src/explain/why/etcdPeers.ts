@@ -4,9 +4,9 @@
  */
 
 import { diagnoseMember, listStrayMembers, type MemberFault } from '../../diagnosis/etcd/members';
+import { getName } from '../../diagnosis/instances';
 import { getSlotMachine } from '../../sim/kube/config/etcdSlots';
 import { createStartSuspect, type Suspects, type WhyFinding } from './finding';
-import { getNameFromId } from './ids';
 import { findLogLine } from './logs';
 import { suspectByError, suspectInputs } from './processChanges';
 import { suspectStart } from './programs';
@@ -53,7 +53,7 @@ export function checkStrayMembers(scope: Scope): (WhyFinding | null)[] {
 }
 
 function findDaemon(scope: Scope, entity: string) {
-  const machine = scope.getKubelet(getSlotMachine(getNameFromId(entity)));
+  const machine = scope.getKubelet(getSlotMachine(getName(entity)));
   const daemon = machine?.os?.daemons.findLast((other) => other.entity === entity);
   return machine && daemon && { machine, daemon };
 }

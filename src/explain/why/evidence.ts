@@ -6,7 +6,6 @@
 import { quoteForShell } from '../../sim/base/text/commandLine';
 import type { KubeObject } from '../../sim/kube/api/types';
 import type { CandidateState } from '../../sim/kube/client/leaderElection';
-import { getNameFromId } from './ids';
 import type { Scope } from './scope';
 import type { Evidence } from './types';
 
@@ -51,7 +50,7 @@ export function showHeartbeat(scope: Scope, entity: string): Evidence | undefine
   if (scope.kube === null) return undefined;
   const election = scope.getState<Partial<CandidateState>>(entity)?.election;
   const key = entity.startsWith('kubelet/')
-    ? `kube-node-lease/${getNameFromId(entity)}`
+    ? `kube-node-lease/${entity.slice('kubelet/'.length)}`
     : `kube-system/${election?.name}`;
   const lease = scope.run.get(`lease/${key}`);
   return lease && showObject('get', lease, 'renewTime', '-o yaml');

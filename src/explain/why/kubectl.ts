@@ -6,6 +6,7 @@
 import { listExpected } from '../../diagnosis/components/processes';
 import { findRefusedEviction } from '../../diagnosis/drains';
 import { listEtcdMembers } from '../../diagnosis/etcd/members';
+import { getName } from '../../diagnosis/instances';
 import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
 import type { FileTree } from '../../sim/kube/component-base/files';
 import { loadKubeconfig } from '../../sim/kube/component-base/kubeconfig';
@@ -34,7 +35,6 @@ import {
   type Suspects,
   type WhyFinding,
 } from './finding';
-import { getNameFromId } from './ids';
 import { checkPower } from './machines';
 import { checkMissingFile } from './missingFiles';
 import { findCuts } from './network';
@@ -283,9 +283,7 @@ function listCommandCauses(
 /** Checks etcd as a whole, and then the members that `message` names. */
 function checkEtcdCall(scope: Scope, message: string): (WhyFinding | null)[] {
   if (/space exceeded/.test(message)) return [checkSpace(scope)];
-  const members = listEtcdMembers(scope).filter((member) =>
-    message.includes(getNameFromId(member)),
-  );
+  const members = listEtcdMembers(scope).filter((member) => message.includes(getName(member)));
   const quorum = checkQuorum(scope);
   if (quorum) return [quorum];
   const ports: string[] = message.match(/:\d{4,5}\b/g) ?? [];

@@ -3,6 +3,7 @@
  * Part of the "Why?" diagnosis, whose terms are defined in `finding.ts`.
  */
 
+import { getName } from '../../diagnosis/instances';
 import type { Micros } from '../../sim/base/kernel/types';
 import { NODE_ENVIRONMENT } from '../../sim/cluster/loaders/terminalLoader';
 import type { Pod } from '../../sim/kube/api/types';
@@ -13,7 +14,6 @@ import type { KubeletState, RuntimeContainer } from '../../sim/nodes/host/kubele
 import { readContainerLog } from '../../sim/nodes/kubelet/runtime/containerLogs';
 import { quoteIfNeeded, showObject } from './evidence';
 import { getFiles } from './fileChanges';
-import { getNameFromId } from './ids';
 import type { Scope } from './scope';
 import type { Evidence } from './types';
 
@@ -85,7 +85,7 @@ export function findLogLine(
   entity: string,
   matches: (text: string) => boolean,
 ): LogLine | undefined {
-  const kubelet = scope.getKubelet(parseProgramId(entity)?.node ?? getNameFromId(entity));
+  const kubelet = scope.getKubelet(parseProgramId(entity)?.node ?? getName(entity));
   if (kubelet?.os === undefined) return undefined;
   const { containers, daemons } = kubelet.os;
   const container = containers.findLast((watched) => watched.entity === entity);

@@ -3,13 +3,13 @@
  * diagnosis, whose terms are defined in `finding.ts`.
  */
 
+import { getName } from '../../diagnosis/instances';
 import type { History } from '../../player/history';
 import { memoizeByIdentity } from '../../sim/base/kernel/memoize';
 import type { EventId } from '../../sim/base/kernel/types';
 import { findAction } from '../command-steps/findAction';
 import { readLog } from './changeLog';
 import type { WhyFinding } from './finding';
-import { getNameFromId } from './ids';
 import { suspectEvent } from './processChanges';
 import type { Scope } from './scope';
 import { WHY_TEXTS } from './texts';
@@ -24,7 +24,7 @@ interface CutLink {
 
 /** The network keys a link by the IDs of its hosts, as in `etcd/e1>etcd/e2`. */
 function parseLink(key: string): CutLink {
-  const [from = '', to = ''] = key.split('>').map(getNameFromId);
+  const [from = '', to = ''] = key.split('>').map(getName);
   return { key, from, to };
 }
 

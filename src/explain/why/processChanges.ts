@@ -3,6 +3,7 @@
  * of the "Why?" diagnosis, whose terms are defined in `finding.ts`.
  */
 
+import { getName } from '../../diagnosis/instances';
 import { memoizeByIdentity } from '../../sim/base/kernel/memoize';
 import type { EventId, SimEvent } from '../../sim/base/kernel/types';
 import { MANIFESTS_FOLDER, parseProgramId } from '../../sim/kube/config/topology';
@@ -23,7 +24,6 @@ import {
 } from './fileChanges';
 import { createStartSuspect, type Suspect, type Suspects, sortLatestFirst } from './finding';
 import { suspectHandWritten } from './handWrittenFiles';
-import { getNameFromId } from './ids';
 import type { Scope } from './scope';
 import { WHY_TEXTS } from './texts';
 import type { Subject } from './types';
@@ -119,7 +119,7 @@ export function suspectSettings(scope: Scope, entity: string, fields = /./): Set
   return writes.flatMap((write) => {
     // `--v` only sets the log verbosity, so it is never suspected.
     const changes = write.changes.filter(({ field }) => fields.test(field) && field !== '--v');
-    const change = { place: getNameFromId(entity), ...formatChanges(changes) };
+    const change = { place: getName(entity), ...formatChanges(changes) };
     const suspects = changes.length > 0 ? suspectEvent(scope, write.event, entity) : [];
     return suspects.map((suspect) => ({ ...suspect, change, changes }));
   });
@@ -173,7 +173,7 @@ export function describeArguments(scope: Scope, node: string, { argv, cwd }: Dae
 /** Returns an entity's machine and input files, or null if it runs on no simulated machine. */
 export function describeProgram(scope: Scope, entity: string): Program | null {
   const isKubelet = entity.startsWith('kubelet/');
-  const { node = getNameFromId(entity), component } = parseProgramId(entity) ?? {};
+  const { node = getName(entity), component } = parseProgramId(entity) ?? {};
   const { os } = scope.getKubelet(node) ?? {};
   if (os === undefined) return null;
   const { owner, argv = [] } = os.daemons.findLast((daemon) => daemon.entity === entity) ?? {};

@@ -3,6 +3,7 @@
  * of the "Why?" diagnosis, whose terms are defined in `finding.ts`.
  */
 
+import { getName } from '../../diagnosis/instances';
 import { hasServicePort } from '../../diagnosis/services/ingresses';
 import { findClosestMatch } from '../../sim/base/text/suggest';
 import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
@@ -136,7 +137,7 @@ function suspectForgottenNamespace(scope: Scope, object: KubeObject): ObjectChan
 
 /** Returns the creation of an object that may be the missing one, under another name. */
 function suspectOtherName(scope: Scope, id: string): ObjectChange[] {
-  const name = id.slice(id.lastIndexOf('/') + 1);
+  const name = getName(id);
   const isSibling = (other: KubeObject) =>
     getObjectId(other) === id.slice(0, -name.length) + other.metadata.name;
   const isSimilar = ({ metadata }: KubeObject) =>

@@ -3,10 +3,10 @@
  * object, a process or a machine.
  */
 
+import { getName } from '../../diagnosis/instances';
 import type { KubeObject } from '../../sim/kube/api/types';
 import { findObject } from './customObjects';
 import { collect, isWrong, listRoots, type WhyFinding } from './finding';
-import { getNameFromId } from './ids';
 import { checkObjectInDepth } from './objects';
 import { listOwners } from './podSpecs';
 import { groupSymptoms } from './problems';
@@ -85,7 +85,7 @@ function pickSymptomPerRoot({
  * containerd for a kubelet, or the quorum and the space alarm for a member.
  */
 function listIndirectFindings(findings: readonly WhyFinding[], subject: string): WhyFinding[] {
-  const name = getNameFromId(subject);
+  const name = getName(subject);
   const ids = subject.startsWith('etcd/')
     ? ['quorum', 'space']
     : [`power:${name}`, `unit:${name}/containerd`];

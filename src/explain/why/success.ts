@@ -6,7 +6,7 @@
 import { diagnosePower } from '../../diagnosis/components/power';
 import { findCurrentWarning, hasCondition } from '../../diagnosis/conditions';
 import { listEtcdMembers } from '../../diagnosis/etcd/members';
-import { isProcessRunning } from '../../diagnosis/instances';
+import { getName, isProcessRunning } from '../../diagnosis/instances';
 import { getObjectId } from '../../sim/cluster/inspection/controller-manager/ownerChain';
 import { getPodClaims } from '../../sim/kube/api/storage';
 import type { KubeObject, Pod } from '../../sim/kube/api/types';
@@ -18,7 +18,6 @@ import { formatObjectName } from './evidence';
 import { isWrong, type WhyFinding } from './finding';
 import { TERMINAL_TEXTS } from './formatAnswers';
 import type { HealthVerdict } from './healthVerdict';
-import { getNameFromId } from './ids';
 import { findSkippedCommand } from './logs';
 import { readStatus } from './objectStatus';
 import { listOwners } from './podSpecs';
@@ -142,7 +141,7 @@ const CHECKED_PROCESS = /^(apiserver|etcd|scheduler|controllers|cloud|kubelet)\/
 
 /** Reads a subject that is not a Kubernetes object, assuming that no finding is about it. */
 function readInfrastructure(scope: Scope, subject: string): HealthVerdict {
-  const name = getNameFromId(subject);
+  const name = getName(subject);
   const absent: HealthVerdict = { state: 'absent', text: WHY_TEXTS.objectMissing(subject) };
   const unchecked: HealthVerdict = {
     state: 'unchecked',

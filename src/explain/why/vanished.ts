@@ -4,6 +4,7 @@
  */
 
 import { listEtcdMembers } from '../../diagnosis/etcd/members';
+import { getName } from '../../diagnosis/instances';
 import { SECOND } from '../../sim/base/kernel/time';
 import type { EventId, Micros } from '../../sim/base/kernel/types';
 import { listRegistryEntries } from '../../sim/cluster/inspection/apiserver/objectViews';
@@ -27,7 +28,7 @@ export function checkDeleter(scope: Scope, id: string): WhyFinding | undefined {
 }
 
 function findLastChange(scope: Scope, id: string): ExistenceChange | undefined {
-  const changes = listExistenceChanges(scope, id.slice(id.lastIndexOf('/') + 1));
+  const changes = listExistenceChanges(scope, getName(id));
   return changes.findLast(({ object }) => getObjectId(object) === id);
 }
 

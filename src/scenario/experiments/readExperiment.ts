@@ -3,6 +3,7 @@
  * its control values produce. A "dial" is the summary's experiment, which has no goals.
  */
 
+import { type Fields, pickKeys } from '../../sim/base/kernel/json';
 import { formatSuggestion } from '../../sim/base/text/suggest';
 import type { RawExperiment } from '../format/experimentSchema';
 import { createFinding, type Finding } from '../format/findings';
@@ -21,8 +22,6 @@ import { appendMisconceptions } from './misconceptions';
 import { withChangedFact } from './newCase';
 import { formatSetting, getStartSetting, isValidSetting, listSettingsPerControl } from './settings';
 import { fillDocument, toWrittenPath } from './template';
-
-type Fields = Readonly<Record<string, unknown>>;
 
 /** The top-level fields that an experiment's document inherits from its lesson. */
 const INHERITED_FIELDS = [
@@ -50,18 +49,16 @@ export function buildExperimentDocument(
   experiment: Fields,
   layers: readonly string[],
 ): Fields {
-  const pick = (fields: Fields, keys: readonly string[]) =>
-    Object.fromEntries(Object.entries(fields).filter(([key]) => keys.includes(key)));
   const hasSameFigure = (experiment.figure ?? lesson.figure) === lesson.figure;
   const defaults = { from: '0s', stop: experiment.until, ...(hasSameFigure && { show: layers }) };
   return {
-    ...pick(lesson, INHERITED_FIELDS),
+    ...pickKeys(lesson, INHERITED_FIELDS),
     metadata: { name: 'experiment', title: 'Experiment' },
     cluster: { ...(lesson.cluster as Fields), ...(experiment.cluster as Fields) },
     timeline: [],
-    ...pick(experiment, RUN_FIELDS),
+    ...pickKeys(experiment, RUN_FIELDS),
     // The schema requires a step's text, which is never shown.
-    lesson: [{ ...defaults, ...pick(experiment, SCENE_FIELDS), clauses: ['-'] }],
+    lesson: [{ ...defaults, ...pickKeys(experiment, SCENE_FIELDS), clauses: ['-'] }],
   };
 }
 

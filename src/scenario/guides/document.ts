@@ -3,7 +3,7 @@
  * guide's sections become `lab.parts`, and its check scripts become `lab.goals`.
  */
 
-import { isJsonObject } from '../../sim/base/kernel/json';
+import { type Fields, isJsonObject, pickKeys } from '../../sim/base/kernel/json';
 import { quoteForShell } from '../../sim/base/text/commandLine';
 import { formatSuggestion } from '../../sim/base/text/suggest';
 import { parseDuration } from '../../sim/kube/config/valueSchemas';
@@ -19,7 +19,6 @@ import { inferReleases } from './releases';
 import { inferStartingCluster } from './startingCluster';
 import { GuideError } from './types';
 
-type Fields = Readonly<Record<string, unknown>>;
 /** The documents of the shipped starting clusters, by id. */
 export type Clusters = Readonly<Record<string, object>>;
 
@@ -74,15 +73,15 @@ export function buildDocument(
       title: toTitle({ en: draft.title, ko: korean?.title }),
       ...(summary && { summary: toBilingual({ en: summary, ko: getSummary(korean) }) }),
       topic: 'controllers',
-      ...(isListed && pick(settings, METADATA_KEYS)),
+      ...(isListed && pickKeys(settings, METADATA_KEYS)),
     },
     until: `${start + RUN_SECONDS}s`,
-    ...pick(base, [...SCENARIO_KEYS, 'panels', 'charts']),
+    ...pickKeys(base, [...SCENARIO_KEYS, 'panels', 'charts']),
     // An author who defines the cluster in the front matter also chooses its Kubernetes and etcd
     // versions, so they are not inferred in that case.
     ...(base.cluster !== settings.cluster && inferReleases(draft, folder)),
-    ...pick(settings, SCENARIO_KEYS),
-    ...(isListed && pick(settings, ['panels'])),
+    ...pickKeys(settings, SCENARIO_KEYS),
+    ...(isListed && pickKeys(settings, ['panels'])),
     cluster: {
       ...withMemory(Object(base.cluster), draft.memory),
       ...(draft.storage && { storage: draft.storage }),
@@ -94,7 +93,7 @@ export function buildDocument(
       ...(hasFirstSetup ? [{ at: `${READY_SECONDS}s`, do: 'openPart', part: 1, setup: true }] : []),
     ],
     lab: {
-      ...(isListed && pick(settings, LAB_KEYS)),
+      ...(isListed && pickKeys(settings, LAB_KEYS)),
       start: `${start}s`,
       parts: parts.map((part, i) => toPartFields(part, korean?.parts[i])),
       goals: parts.flatMap((part, i) => listGoals(part, korean?.parts[i], i + 1)),
@@ -167,10 +166,6 @@ const toOneLine = (text: string) =>
     .trim()
     .slice(0, MAX_TITLE_CHARS) || '…';
 const toText = (value: unknown) => (typeof value === 'string' ? value : JSON.stringify(value));
-
-function pick(fields: Fields, keys: readonly string[]): Fields {
-  return Object.fromEntries(Object.entries(fields).filter(([key]) => keys.includes(key)));
-}
 
 /** Returns the document fields of the starting cluster that the guide defines, names or implies. */
 function chooseCluster(draft: Draft, clusters: Clusters): Fields {

@@ -4,9 +4,7 @@
  * work needs the cluster that it began on put back.
  */
 
-import { isJsonObject } from '../../sim/base/kernel/json';
-
-type Fields = Readonly<Record<string, unknown>>;
+import { type Fields, isJsonObject } from '../../sim/base/kernel/json';
 
 export interface GuideStart {
   /** The document's top-level fields in their order, without the lab, the files and the URLs. */

@@ -4,11 +4,10 @@
  * `gained` (exactly the given items were added to a list).
  */
 
+import type { Fields } from '../../sim/base/kernel/json';
 import type { KubeObject, Node } from '../../sim/kube/api/types';
 import type { Change, CheckResult, ValueCheck } from '../format/labTypes';
 import { checkExpectation, getAllByPath, getByPath, toDottedPath } from '../run/outcome';
-
-type Fields = Readonly<Record<string, unknown>>;
 
 /** Resources that the cluster updates by itself. They are skipped when all objects are compared. */
 const BOOKKEEPING = ['events', 'leases', 'endpoints', 'endpointslices', 'ipaddresses'];

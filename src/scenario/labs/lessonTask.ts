@@ -1,11 +1,10 @@
 /** A lesson's task is a small guided lab on the lesson's cluster. */
 
+import { type Fields, omitKeys } from '../../sim/base/kernel/json';
 import { serializeDuration } from '../../sim/kube/config/valueSchemas';
 import type { DocumentPath } from '../format/findings';
 import type { RawTask } from '../format/labSchema';
 import type { RawDocument } from '../format/schema';
-
-type Fields = Readonly<Record<string, unknown>>;
 
 /** The top-level fields that belong to the lesson's own run. */
 const LESSON_FIELDS = ['lesson', 'summary', 'figure', 'moments', 'poster', 'expect', 'branches'];
@@ -23,7 +22,7 @@ export function buildTaskDocument(written: Fields, parsed: RawDocument, task: Ra
   const { name, title, topic } = parsed.metadata;
   const dropped = [...LESSON_FIELDS, 'focus', ...(cluster ? ['objects', 'lanes', 'panels'] : [])];
   const document = {
-    ...Object.fromEntries(Object.entries(written).filter(([key]) => !dropped.includes(key))),
+    ...omitKeys(written, dropped),
     metadata: { name, title, topic },
     until: serializeDuration(task.start + WORK_MICROS),
     ...(cluster !== undefined && { cluster }),

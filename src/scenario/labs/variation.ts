@@ -1,14 +1,12 @@
 /** Applies a seed's choices, a variant and the values of variables, to a lab's document. */
 
-import { applyMergePatch, asFields, isJsonObject } from '../../sim/base/kernel/json';
+import { applyMergePatch, asFields, type Fields, isJsonObject } from '../../sim/base/kernel/json';
 import { randomUint32 } from '../../sim/base/kernel/random';
 import { formatSuggestion } from '../../sim/base/text/suggest';
 import { createFinding, type DocumentPath, type Finding } from '../format/findings';
 import type { Variation } from '../format/labSchema';
 import { combineVariants, listPairs, scramble } from './faultPairs';
 import { FIRST_HARD_SEED, isHardSeed } from './seedRanges';
-
-type Fields = Readonly<Record<string, unknown>>;
 
 export interface Choice {
   /** The index in `variants`; 0 if there are none. */

@@ -1,8 +1,8 @@
 /** Removes from a lab's document what would give its solution away. */
 
 import type { LocalizedText } from '../../i18n/text';
+import { type Fields, omitKeys } from '../../sim/base/kernel/json';
 
-type Fields = Readonly<Record<string, unknown>>;
 export type WrittenLine = string | Fields;
 
 /** The `lab` section, or one of its variants, in a document that has been validated. */
@@ -32,12 +32,10 @@ const REVEALING = ['cause', 'solution', 'alternatives', 'wrong', 'guided', 'less
 /** `document` must be a valid lab. */
 export function withoutSolution<T extends object>(document: T): T {
   const { lab } = document as WrittenLab;
-  const strip = (part: Fields) =>
-    Object.fromEntries(Object.entries(part).filter(([key]) => !REVEALING.includes(key)));
   // A variant is usually named after its fault, and its group after the component.
   const groups = [...new Set(lab.variants?.map(({ group }) => group))];
   const variants = lab.variants?.map((part, i) => ({
-    ...strip(part),
+    ...omitKeys(part, REVEALING),
     name: `variant-${i + 1}`,
     ...(part.group !== undefined && { group: `group-${groups.indexOf(part.group) + 1}` }),
   }));
@@ -47,7 +45,13 @@ export function withoutSolution<T extends object>(document: T): T {
   const outage = lab.outage !== undefined && { outage: {} };
   return {
     ...document,
-    lab: { ...strip(lab), ...(variants && { variants }), ...parts, ...outage, assigned },
+    lab: {
+      ...omitKeys(lab, REVEALING),
+      ...(variants && { variants }),
+      ...parts,
+      ...outage,
+      assigned,
+    },
   };
 }
 

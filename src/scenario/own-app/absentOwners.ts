@@ -1,8 +1,8 @@
 /** Rebuilds the workload of pods or ReplicaSets that were exported without it. */
 
-import { asFields, type Fields } from '../../sim/base/kernel/json';
+import { asFields, type Fields, omitKeys } from '../../sim/base/kernel/json';
 import type { Manifest } from '../../sim/kube/api/types';
-import { cleanPodSpec, getTemplateMetadata, omit, withList } from './exportedFields';
+import { cleanPodSpec, getTemplateMetadata, withList } from './exportedFields';
 import { getField, getName, getNamespace, toList } from './workloads';
 
 export interface Owner {
@@ -99,7 +99,7 @@ export function rebuildWorkload(
 }
 
 function withoutHash(selector: unknown): Fields {
-  const matchLabels = omit(getField(selector, 'matchLabels'), SELECTOR_HASH);
+  const matchLabels = omitKeys(getField(selector, 'matchLabels'), [SELECTOR_HASH]);
   return { ...asFields(selector), matchLabels };
 }
 
@@ -116,7 +116,7 @@ function countReplicas(newest: Manifest, parts: readonly Manifest[]): unknown {
 /** The DaemonSet controller replaces the required node affinity with the name of one node. */
 function withoutNodePin(spec: Fields): Fields {
   const { nodeAffinity: _, ...affinity } = asFields(spec.affinity);
-  return Object.keys(affinity).length > 0 ? { ...spec, affinity } : omit(spec, 'affinity');
+  return Object.keys(affinity).length > 0 ? { ...spec, affinity } : omitKeys(spec, ['affinity']);
 }
 
 /** The StatefulSet controller gives each pod its host name, and a claim for each template. */
@@ -127,7 +127,7 @@ function splitStatefulPod(podName: string, metadata: Fields, spec: Fields): Fiel
   const claims = toList(spec.volumes)
     .filter(isFromTemplate)
     .map((volume) => ({ metadata: { name: getField(volume, 'name') }, spec: ASSUMED_CLAIM_SPEC }));
-  const shared = withList(omit(spec, 'hostname', 'subdomain'), 'volumes', (volumes) =>
+  const shared = withList(omitKeys(spec, ['hostname', 'subdomain']), 'volumes', (volumes) =>
     volumes.filter((volume) => !isFromTemplate(volume)),
   );
   return {

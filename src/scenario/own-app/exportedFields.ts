@@ -1,6 +1,6 @@
 /** Takes out of one exported object what its cluster wrote into it. */
 
-import { asFields, type Fields } from '../../sim/base/kernel/json';
+import { asFields, type Fields, omitKeys } from '../../sim/base/kernel/json';
 import type { Manifest } from '../../sim/kube/api/types';
 import { getField, toList } from './workloads';
 
@@ -57,7 +57,11 @@ export function removeClusterFields(
       ? key === 'kubernetes.io/metadata.name'
       : (kind === 'Job' || kind === 'Pod') && JOB_LABEL.test(key),
   );
-  const rest = omit(manifest, 'status', 'spec', ...(kind === 'ServiceAccount' ? ['secrets'] : []));
+  const rest = omitKeys(manifest, [
+    'status',
+    'spec',
+    ...(kind === 'ServiceAccount' ? ['secrets'] : []),
+  ]);
   const hasSpec = manifest.spec !== undefined && kind !== 'Namespace';
   return { ...rest, metadata, ...(hasSpec && { spec: cleanSpec(manifest, hasVolume) }) };
 }
@@ -69,15 +73,20 @@ function cleanSpec(manifest: Manifest, hasVolume: (name: unknown) => boolean): u
     undefined;
   switch (manifest.kind) {
     case 'Service': {
-      const rest = omit(spec, 'clusterIPs', 'ipFamilies', 'ipFamilyPolicy', 'healthCheckNodePort');
-      return spec.clusterIP === 'None' ? rest : omit(rest, 'clusterIP');
+      const rest = omitKeys(spec, [
+        'clusterIPs',
+        'ipFamilies',
+        'ipFamilyPolicy',
+        'healthCheckNodePort',
+      ]);
+      return spec.clusterIP === 'None' ? rest : omitKeys(rest, ['clusterIP']);
     }
     case 'Pod':
       return cleanPodSpec(spec);
     case 'Job':
       if (spec.manualSelector) return spec;
       return {
-        ...omit(spec, 'selector'),
+        ...omitKeys(spec, ['selector']),
         template: {
           ...asFields(spec.template),
           metadata: cleanMetadata(getField(spec, 'template', 'metadata'), (key) =>
@@ -87,20 +96,20 @@ function cleanSpec(manifest: Manifest, hasVolume: (name: unknown) => boolean): u
       };
     case 'StatefulSet':
       return withList(spec, 'volumeClaimTemplates', (claims) =>
-        claims.map((claim) => omit(claim, 'status')),
+        claims.map((claim) => omitKeys(claim, ['status'])),
       );
     case 'PersistentVolumeClaim':
-      if (hasVolume(spec.volumeName)) return wasBoundByController ? omit(spec, 'volumeName') : spec;
+      if (hasVolume(spec.volumeName))
+        return wasBoundByController ? omitKeys(spec, ['volumeName']) : spec;
       // The empty class asks for an existing volume, and that has stayed in the other cluster.
-      return omit(
-        spec,
+      return omitKeys(spec, [
         'volumeName',
         ...(spec.storageClassName === '' ? ['storageClassName'] : []),
-      );
+      ]);
     case 'PersistentVolume':
       return wasBoundByController || spec.claimRef === undefined
-        ? omit(spec, 'claimRef')
-        : { ...spec, claimRef: omit(spec.claimRef, 'uid', 'resourceVersion') };
+        ? omitKeys(spec, ['claimRef'])
+        : { ...spec, claimRef: omitKeys(spec.claimRef, ['uid', 'resourceVersion']) };
     default:
       return manifest.spec;
   }
@@ -119,7 +128,7 @@ function cleanMetadata(metadata: unknown, isWrittenLabel: (key: string) => boole
 /** Returns the labels and annotations that the template of an owned pod had. */
 export function getTemplateMetadata(metadata: unknown): Fields {
   const isWritten = (key: string) => WRITTEN_POD_LABEL.test(key) || JOB_LABEL.test(key);
-  return omit(cleanMetadata(metadata, isWritten), 'name', 'namespace');
+  return omitKeys(cleanMetadata(metadata, isWritten), ['name', 'namespace']);
 }
 
 /** Removes what the scheduler and the admission plugins have added to a pod. */
@@ -135,14 +144,13 @@ export function cleanPodSpec(spec: Fields): Fields {
     containers.map((container) =>
       withList(container, 'volumeMounts', (mounts) => mounts.filter((it) => !isTokenMount(it))),
     );
-  let pod = omit(
-    spec,
+  let pod = omitKeys(spec, [
     'nodeName',
     'priority',
     'preemptionPolicy',
     'overhead',
     'ephemeralContainers',
-  );
+  ]);
   pod = withList(pod, 'containers', cleanContainers);
   pod = withList(pod, 'initContainers', cleanContainers);
   pod = withList(pod, 'volumes', (volumes) =>
@@ -159,10 +167,6 @@ function isDefaultToleration(toleration: unknown): boolean {
   );
 }
 
-export function omit(value: unknown, ...keys: readonly string[]): Fields {
-  return Object.fromEntries(Object.entries(asFields(value)).filter(([key]) => !keys.includes(key)));
-}
-
 /** Changes a list, and removes it if nothing is left in it. */
 export function withList(
   parent: unknown,
@@ -170,7 +174,7 @@ export function withList(
   change: (items: readonly unknown[]) => readonly unknown[],
 ): Fields {
   const items = change(toList(getField(parent, field)));
-  return items.length > 0 ? { ...asFields(parent), [field]: items } : omit(parent, field);
+  return items.length > 0 ? { ...asFields(parent), [field]: items } : omitKeys(parent, [field]);
 }
 
 function keepEntries(field: string, map: unknown, isWritten: (key: string) => boolean): Fields {

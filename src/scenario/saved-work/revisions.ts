@@ -5,7 +5,7 @@
  */
 
 import { ENGINE_FIELDS } from '../../migrations/engineFields';
-import { isJsonObject } from '../../sim/base/kernel/json';
+import { isJsonObject, omitKeys } from '../../sim/base/kernel/json';
 import { sha256Hex } from '../../sim/base/kernel/sha256';
 import { isLabDocument } from '../labs/seeds';
 
@@ -75,8 +75,8 @@ const REPAIRED_REVISIONS: ReadonlyMap<string, string> = new Map([
  * Returns the revision hash. `document` must be valid, and a lab must still have its original seed.
  */
 export function computeRevision(document: object): string {
-  const { lab, branches, cluster, ...run } = omit(document, [...LESSON_FIELDS, ...VIEW_FIELDS]);
-  const { goals, variants, parts: guideParts, ...rules } = omit(lab, LAB_PROSE);
+  const { lab, branches, cluster, ...run } = omitKeys(document, [...LESSON_FIELDS, ...VIEW_FIELDS]);
+  const { goals, variants, parts: guideParts, ...rules } = omitKeys(lab, LAB_PROSE);
   // Changing the order or shape of this list would change the hash of every released revision.
   const parts = [
     run,
@@ -85,7 +85,7 @@ export function computeRevision(document: object): string {
       isJsonObject(value) && 'en' in value ? undefined : value,
     ),
     // `dials` are sliders shown after a level. They do not affect the student's run.
-    rules.takeover ? { ...rules, takeover: omit(rules.takeover, ['dials']) } : rules,
+    rules.takeover ? { ...rules, takeover: omitKeys(rules.takeover, ['dials']) } : rules,
     omitFromEach(branches, ENTRY_PROSE),
     omitFromEach(goals, ENTRY_PROSE),
     omitFromEach(variants, LAB_PROSE),
@@ -102,15 +102,10 @@ export function computeRevision(document: object): string {
 export function toStoredRevision(document: object): StoredRevision {
   return {
     revision: computeRevision(document),
-    document: isLabDocument(document) ? document : omit(document, LESSON_FIELDS),
+    document: isLabDocument(document) ? document : omitKeys(document, LESSON_FIELDS),
   };
 }
 
-function omit(value: unknown, keys: readonly string[]): Record<string, unknown> {
-  const entries = Object.entries(isJsonObject(value) ? value : {});
-  return Object.fromEntries(entries.filter(([key]) => !keys.includes(key)));
-}
-
 function omitFromEach(list: unknown, keys: readonly string[]): object[] {
-  return Array.isArray(list) ? list.map((item) => omit(item, keys)) : [];
+  return Array.isArray(list) ? list.map((item) => omitKeys(item, keys)) : [];
 }

@@ -4,6 +4,7 @@ import { findControlPlaneName } from '../../../sim/kube/config/topology';
 import type { MachineNotes } from '../../../sim/nodes/host/machineTypes';
 import { isSystemName } from '../../podNames';
 import type { FactOf, NoteReader, NoteReaders, ReaderContext } from '../reader';
+import { getName } from './parties';
 
 /** `process` is the component's entity, or else the ID of the pod or the process. */
 export type MachineFact =
@@ -41,8 +42,6 @@ function getReason(line: string): string {
 
 type ContainerNote = MachineNotes['containerReady'];
 
-const getBaseName = (path: string) => path.slice(path.lastIndexOf('/') + 1);
-
 const byKubelet = ({ container }: ContainerNote) => ({ actor: 'kubelet', names: [container] });
 
 const getProcess = ({ pod, entity }: Pick<ContainerNote, 'pod' | 'entity'>) =>
@@ -74,15 +73,13 @@ const FACT_READERS: {
   filesChanged({ paths }) {
     // A folder changes with the files in it.
     const isParent = (path: string) => paths.some((other) => other.startsWith(`${path}/`));
-    const names = paths
-      .filter((path) => !CACHE_PATH.test(path) && !isParent(path))
-      .map(getBaseName);
+    const names = paths.filter((path) => !CACHE_PATH.test(path) && !isParent(path)).map(getName);
     return names.length === 0 ? null : { kind: 'filesChanged', actor: 'shell', names };
   },
   manifestSeen: ({ change, file, error, pod, entity }) => ({
     kind: MANIFEST_KINDS[change],
     actor: 'kubelet',
-    names: [getBaseName(file)],
+    names: [getName(file)],
     values: { file, message: error.replace(`${file}: `, ''), process: getProcess({ pod, entity }) },
   }),
   containerStarted: readContainer('containerStarted'),

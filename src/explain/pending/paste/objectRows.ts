@@ -1,11 +1,10 @@
 /** Turns Event objects and the status of pods into rows. */
 
+import type { Fields } from '../../../sim/base/kernel/json';
 import { parseTime } from '../../../sim/kube/api/time';
 import type { Pod } from '../../../sim/kube/api/types';
 import { isDescribed } from './describedObjects';
 import { type EventRow, toObjectName } from './eventRow';
-
-type Fields = Readonly<Record<string, unknown>>;
 
 function getText(fields: Fields, ...paths: string[]): string {
   const values = paths.map((path) =>

@@ -154,6 +154,15 @@ export function asFields(value: unknown): Fields {
   return isJsonObject(value) ? value : EMPTY_FIELDS;
 }
 
+export function omitKeys(value: unknown, keys: readonly string[]): Fields {
+  return Object.fromEntries(Object.entries(asFields(value)).filter(([key]) => !keys.includes(key)));
+}
+
+/** The fields keep their order in `value`. */
+export function pickKeys(value: unknown, keys: readonly string[]): Fields {
+  return Object.fromEntries(Object.entries(asFields(value)).filter(([key]) => keys.includes(key)));
+}
+
 /** Reads a record whose keys a user chooses, and so may be `constructor`. */
 export function getOwn<T>(record: Readonly<Record<string, T>>, key: string): T | undefined {
   return Object.hasOwn(record, key) ? record[key] : undefined;
