@@ -18,6 +18,7 @@ import { createTraceSerializer } from '../sim/base/kernel/json';
 import type { SimEvent } from '../sim/base/kernel/types';
 import { getTypographyRemarks, removePrompt } from '../sim/base/text/commandLine';
 import type { ClientState } from '../sim/clients/etcdctl/types';
+import { mentionsOrrery } from '../sim/clients/kubectl/explainer';
 import { loadComponents } from '../sim/cluster/assembly/registry';
 import { listStoredObjects } from '../sim/cluster/inspection/apiserver/objectViews';
 import type { ApiServerState } from '../sim/control-plane/apiserver/types';
@@ -160,13 +161,14 @@ export async function simulate(
   return failed ? 1 : 0;
 }
 
-/** Whether the report needs nothing of the run but its last world. */
+/** Whether the report and the run's own commands need nothing of it but its last world. */
 function readsOnlyEnd({ scenario, actions }: RunInput, options: SimulateOptions): boolean {
   const { lesson, branches, expect, timeline, cluster } = scenario;
   if (options.stepsLang || options.lessonLang || options.proof || cluster.lab !== null)
     return false;
   return (
     !options.olderActionTimes?.length &&
+    !mentionsOrrery(JSON.stringify([timeline, actions])) &&
     lesson.length + branches.length === 0 &&
     expect.every(({ at, branch }) => at === 'end' && branch === undefined) &&
     [...timeline, ...actions].every(({ action }) => action.do !== 'etcdctl')

@@ -31,8 +31,7 @@ export interface RunLimits {
   /** An entity with more timers than this is only falling further behind. */
   readonly timersPerEntity: number;
   /**
-   * The run is read once and never shown, so it discards events however short it is, and builds no
-   * timeline.
+   * The run is never shown, so it builds no timeline, and may discard events in its first hour.
    */
   readonly isHeadless: boolean;
   /** Nothing but the end of this headless run is read, so it keeps no world of its middle. */
@@ -133,6 +132,11 @@ interface RunSize {
 const HOUR_MICROS = 3_600_000_000;
 /** A long run retains less than this fraction: etcd's log and what queries have indexed. */
 const RETAINED_FRACTION = 1 / 4;
+/**
+ * A headless run whose past may be read is kept whole up to this multiple of `retainedBytes`,
+ * because a transcript, a fingerprint and `orrery why` would each simulate all of it again.
+ */
+const READ_BACK_FACTOR = 5;
 
 /**
  * Whether a run must discard events. A run that fits in memory is kept whole, because its queries
@@ -144,7 +148,8 @@ export function isLongRun(
   until: number,
   limits: RunLimits,
 ) {
-  if (limits.isHeadless && bytes >= limits.retainedBytes) return true;
+  const wholeBytes = limits.retainedBytes * (limits.readsOnlyEnd ? 1 : READ_BACK_FACTOR);
+  if (limits.isHeadless && bytes >= wholeBytes) return true;
   return at >= HOUR_MICROS && bytes * Math.max(1, until / at) >= limits.longRunBytes;
 }
 

@@ -1,12 +1,13 @@
 import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Io } from '../../../src/cli/io';
 import { checkHeap, readBytes, SIZE_LIMITS } from '../../../src/cli/limits';
 import { createProgress } from '../../../src/cli/progress';
 import { runSimCommand } from '../../../src/cli/sim';
-import { createHeadlessLimits } from '../../../src/player/runLimits';
+import { History } from '../../../src/player/history';
+import { createHeadlessLimits, DEFAULT_RUN_LIMITS } from '../../../src/player/runLimits';
 import { parseScenario } from '../../../src/scenario/read/yaml';
 import { normalizeLineEnds } from '../../../src/sim/base/text/lineEnds';
 import { createHistory } from '../../support/components';
@@ -118,6 +119,26 @@ describe('a run', () => {
       expect([history.isInMemory(11_500), history.event(11_500)]).toEqual([false, event]);
     },
   );
+
+  test('that is asked why keeps its events, unless they are far too many', async () => {
+    const timeline = [
+      { at: '5s', do: 'kubectl', command: 'kubectl run web --image=nginx:broken' },
+      { at: '100s', do: 'kubectl', command: 'orrery why 1' },
+    ];
+    const scenario = createScenario(
+      `cluster: { nodes: 3 }, until: 101s, timeline: ${JSON.stringify(timeline)}`,
+    );
+    const retainedBytes = vi.spyOn(DEFAULT_RUN_LIMITS, 'retainedBytes', 'get');
+    const recompute = vi.spyOn(History.prototype as never as { recompute(): void }, 'recompute');
+    onTestFinished(() => void vi.restoreAllMocks());
+    retainedBytes.mockReturnValue(3e6);
+    const { stdout } = await run(['-'], scenario);
+    expect(stdout).toContain('nginx:broken');
+    expect(recompute).not.toHaveBeenCalled();
+    retainedBytes.mockReturnValue(1);
+    expect(await run(['-'], scenario)).toMatchObject({ stdout });
+    expect(recompute).toHaveBeenCalled();
+  });
 
   test('that is too large for the page finishes on the command line', NIGHTLY, async () => {
     const rollout = readFileSync('tests/unit/cli/limits/rollout-100-nodes.yaml', 'utf8');
