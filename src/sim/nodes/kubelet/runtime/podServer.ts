@@ -56,6 +56,23 @@ export function servePodRequest(
   return [closePodRun(run), reply];
 }
 
+/**
+ * Returns the status that a request would get, or else the kind of the reply, and leaves no trace in
+ * the pod. The skipped probes are not made, because they change only the log and a body's count.
+ */
+export function forecastStatus(
+  ctx: RuntimeContext,
+  uid: string,
+  request: PodRequest,
+): number | NetworkReply['kind'] {
+  const opened = openPodRun(ctx, uid);
+  if (opened === null) return 'refused';
+  const run = { ...opened, isForecast: true };
+  catchUp(run);
+  const reply = serve(run, request, ctx.now);
+  return reply.kind === 'response' ? reply.status : reply.kind;
+}
+
 /** Prefers a container that is known to listen on the port to one that is assumed to. */
 function findListener(
   { pod }: PodRun,
@@ -119,7 +136,7 @@ function serve(run: PodRun, request: PodRequest, at: Micros): NetworkReply {
   updateInstance(run, container.id, {
     servers: servers.map((item) => (item === server ? extend(item, { requestCount }) : item)),
   });
-  if (program.accessLog !== undefined) {
+  if (program.accessLog !== undefined && !run.isForecast) {
     const line = fillTemplate(program.accessLog, ...values, statusValues, { bytes: body.length });
     appendLog(run, container.id, at, toOutput('stdout', [line]));
   }

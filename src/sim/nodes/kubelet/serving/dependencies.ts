@@ -19,7 +19,7 @@ import type { KubeletEnvironment } from '../../host/kubeletContext';
 import type { RuntimeContainer, RuntimePod } from '../../host/kubeletTypes';
 import { listReceivers } from '../../host/podNetwork';
 import { buildResolverConfig } from '../../host/resolverConfig';
-import { servePodRequest } from '../runtime/podServer';
+import { forecastStatus } from '../runtime/podServer';
 
 export interface CallContext {
   readonly world: DialWorld;
@@ -164,6 +164,6 @@ function respondsWithoutError(
   if (host === undefined || receiver === undefined) return true;
   const http = { method: 'GET', path: '/', hostHeader: name, userAgent: '' };
   const request = { port: receiver.port, from: '', http };
-  const [, reply] = servePodRequest({ state: host, now, environment }, receiver.pod.uid, request);
-  return reply.kind === 'response' ? reply.status < 500 : reply.kind !== 'timeout';
+  const status = forecastStatus({ state: host, now, environment }, receiver.pod.uid, request);
+  return typeof status === 'number' ? status < 500 : status !== 'timeout';
 }

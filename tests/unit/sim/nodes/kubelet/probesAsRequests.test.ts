@@ -1,6 +1,7 @@
 /** An HTTP probe gets the answer that a user's request would get. */
 
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { resolveImage } from '../../../../../src/sim/nodes/kubelet/runtime/containerImage';
 import { DEFAULT_NAMESPACE, PodCluster } from './podCluster';
 
 const images = {
@@ -34,6 +35,21 @@ test('a pod is ready only while the Service that it calls answers', () => {
   cluster.request('DELETE', `${DEFAULT_NAMESPACE}/services/prices`);
   cluster.runFor(6);
   expect(cluster.status()?.ready).toBe(false);
+});
+
+test('a call costs the called pod one answer, however many probes it has skipped', () => {
+  const labels = { app: 'prices' };
+  const cluster = new PodCluster({ images })
+    .add('Service', 'prices', { spec: { selector: labels, ports: [{ port: 80 }] } })
+    .start(probedPod('nginx'), 40, { name: 'prices', labels })
+    .start(probedPod('caller'));
+  const { programs = {} } = resolveImage(cluster.kubelet.spec.images, 'nginx').record;
+  const server = Object.values(programs).find(({ site }) => site) ?? expect.fail('no web server');
+  // Each answer reads this field once.
+  const answers = vi.spyOn(server, 'accessLog', 'get');
+  onTestFinished(() => answers.mockRestore());
+  cluster.runFor(10);
+  expect(answers).toHaveBeenCalledTimes(10);
 });
 
 test('a slow answer fails unless the probe waits for it', () => {
