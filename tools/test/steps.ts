@@ -5,7 +5,7 @@ import { createWriteStream, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { JSONReport, JSONReportSuite } from '@playwright/test/reporter';
 import { findChromium } from './chromium';
-import { chooseNode, type Program, toNodeArguments } from './programs';
+import { chooseNode, getProgramEnvironment, type Program, toNodeArguments } from './programs';
 import { formatFailure, type Section, type TestCounts } from './report';
 import { RESULTS_DIR } from './results';
 import type { FileSet } from './testFiles';
@@ -159,7 +159,12 @@ function runCommand(section: Section, command: Command): Promise<Ending> {
   const log = createWriteStream(`${getOutputPath(section)}.log`);
   const child = spawn(path, [...flags, ...toNodeArguments(program, args)], {
     stdio: ['ignore', 'pipe', 'pipe'],
-    env: { ...process.env, ...(process.stdout.isTTY && { FORCE_COLOR: '1' }), ...env },
+    env: {
+      ...getProgramEnvironment(program),
+      ...process.env,
+      ...(process.stdout.isTTY && { FORCE_COLOR: '1' }),
+      ...env,
+    },
   });
   runningChildren.add(child);
   for (const stream of [child.stdout, child.stderr])
