@@ -27,6 +27,8 @@ const DOM_GLOBALS = [
   'HTMLElement',
   'SVGElement',
 ];
+/** A window takes longer to create than most pictures take to draw. */
+let sharedWindow: Window | undefined;
 let renderQueue: Promise<unknown> = Promise.resolve();
 
 /**
@@ -35,7 +37,8 @@ let renderQueue: Promise<unknown> = Promise.resolve();
  */
 export function withDom<T>(draw: () => T): Promise<T> {
   const result = renderQueue.then(async () => {
-    const window = new Window() as unknown as Record<string, unknown>;
+    sharedWindow ??= new Window();
+    const window = sharedWindow as unknown as Record<string, unknown>;
     const originalDescriptors = DOM_GLOBALS.map((name) =>
       Object.getOwnPropertyDescriptor(globalThis, name),
     );
