@@ -1,24 +1,18 @@
 /** The shipped scenarios and their cached runs, shared by many tests. */
 
-import { readdirSync, readFileSync } from 'node:fs';
 import type { BranchLookup } from '../../../../src/player/branchCache';
 import { BranchCache } from '../../../../src/player/branchCache';
 import type { History } from '../../../../src/player/history';
 import type { Scenario } from '../../../../src/scenario/format/types';
 import { computeLessonFacts, type LessonFacts } from '../../../../tools/build/lessonFacts';
 import { getComponentModules } from '../../../support/components';
-import { parseScenarioOnce } from '../../../support/parsedScenarios';
+import { parseScenarioFolder } from '../../../support/parsedScenarios';
 
 function readScenarios(folder: string): readonly Scenario[] {
-  return readdirSync(folder)
-    .filter((file) => file.endsWith('.yaml'))
-    .sort()
-    .map((file) => {
-      const parsed = parseScenarioOnce(readFileSync(`${folder}/${file}`, 'utf8'));
-      if ('problems' in parsed) throw new Error(`${file}: ${JSON.stringify(parsed.problems)}`);
-      if (`${parsed.scenario.id}.yaml` !== file) throw new Error(`${file} calls itself otherwise`);
-      return parsed.scenario;
-    });
+  return parseScenarioFolder(folder).map(({ file, scenario }) => {
+    if (`${scenario.id}.yaml` !== file) throw new Error(`${file} calls itself otherwise`);
+    return scenario;
+  });
 }
 
 /**

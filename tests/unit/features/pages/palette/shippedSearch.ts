@@ -1,6 +1,5 @@
 /** The palette's search over the shipped course, as on the home page. */
 
-import { readdirSync, readFileSync } from 'node:fs';
 import { SHIPPED_STORIES } from '../../../../../src/content/stories/stories';
 import { createAnswerSearch } from '../../../../../src/features/pages/palette/answers/answerSearch';
 import { toNotesPages } from '../../../../../src/features/pages/palette/answers/notesPages';
@@ -29,14 +28,11 @@ import { createOrreryStore } from '../../../../../src/store/store';
 import labErrors from '../../../../../tools/build/labErrors.json' with { type: 'json' };
 import { readRecordedFacts } from '../../../../../tools/build/lessonFacts';
 import { readNotes } from '../../../../../tools/build/notes/readNotes';
-import { parseScenarioOnce } from '../../../../support/parsedScenarios';
+import { parseScenarioFolder } from '../../../../support/parsedScenarios';
 import { readDigest } from '../../../../support/testApp';
 import { SHIPPED } from '../../../scenario/shipped/shipped';
 
-export const labs = readdirSync('public/labs').flatMap((file) => {
-  const parsed = parseScenarioOnce(readFileSync(`public/labs/${file}`, 'utf8'));
-  return 'scenario' in parsed ? parsed.scenario : [];
-});
+export const labs = parseScenarioFolder('public/labs').map(({ scenario }) => scenario);
 export const notes = { en: readNotes('en'), ko: readNotes('ko') };
 export const findAnswers = createAnswerSearch([
   ...GLOSSARY_PAGES,
