@@ -3,14 +3,14 @@
 import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { files } from './projectFiles';
+import { files, modules } from './projectFiles';
 
 /** This file spells what it looks for. */
 const SELF = 'tests/architecture/conventions.test.ts';
 const MAX_LINES = 600;
 
 const sources = files.filter((file) => /^(src|tests|tools)\/.*\.(tsx?|mjs|css)$/.test(file));
-const read = (file: string) => readFileSync(file, 'utf8');
+const read = (file: string) => modules.get(file) ?? readFileSync(file, 'utf8');
 
 test(`a source file of more than ${MAX_LINES} lines says in its first comment why it is so long`, () => {
   const unexplained = sources
@@ -41,7 +41,8 @@ test('no file has a machine path or a download address', () => {
 
 test('no two modules differ only in case, which would break imports on macOS and Windows', () => {
   const specifiers = sources.map((file) => file.replace(/\.tsx?$/, '').toLowerCase());
-  expect(specifiers.filter((specifier, i) => specifiers.indexOf(specifier) !== i)).toEqual([]);
+  const seen = new Set<string>();
+  expect(specifiers.filter((specifier) => seen.size === seen.add(specifier).size)).toEqual([]);
 });
 
 test("the 404 page's content security policy has the hash of its script", () => {

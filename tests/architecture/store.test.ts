@@ -32,7 +32,7 @@ function listForbiddenTargets(source: string): string[] {
 
 test("no module outside src/store sets the page's state", () => {
   const offenders = [...modules]
-    .filter(([file]) => !file.startsWith('src/store/'))
+    .filter(([file, source]) => !file.startsWith('src/store/') && source.includes('setState'))
     .flatMap(([file, source]) => listForbiddenTargets(source).map((name) => `${file}: ${name}`));
   expect(offenders).toEqual([]);
 });

@@ -18,7 +18,9 @@ function listSubfolders(folder: string): string[] {
 /** Lists the imports within `root`, each with the subfolders of its two files, or '' for none. */
 function listImports(root: string, sources: ReadonlyMap<string, string>) {
   const getSubfolder = (path: string) => /^([^/]+)\//.exec(path.slice(root.length + 1))?.[1] ?? '';
-  return [...buildImportGraph(sources)]
+  return [
+    ...buildImportGraph(new Map([...sources].filter(([file]) => file.startsWith(`${root}/`)))),
+  ]
     .flatMap(([file, targets]) => targets.map((target) => [file, target]))
     .filter((paths) => paths.every((path) => path.startsWith(`${root}/`)))
     .map((paths) => ({ text: paths.join(' -> '), folders: paths.map(getSubfolder) }));

@@ -4,10 +4,10 @@ import { CaptionLog } from '../../src/explain/captions/captionLog';
 import type { Caption, Narrator } from '../../src/explain/captions/types';
 import type { History } from '../../src/player/history';
 import type { UserAction } from '../../src/scenario/format/types';
-import { parseScenario } from '../../src/scenario/read/yaml';
 import { continueRun } from './continueRun';
 import { parseScenarioOnce } from './parsedScenarios';
 import { readScenarioFile } from './testApp';
+import { readTimelineAction } from './timelineActions';
 
 /** The second of the run, and an action as a scenario's timeline has it. */
 type Touch = readonly [seconds: number, action: Record<string, unknown>];
@@ -22,14 +22,13 @@ export function runTouches(
   const read = parseScenarioOnce(source.includes('\n') ? source : readScenarioFile(source));
   if (!('scenario' in read)) throw new Error(JSON.stringify(read));
   const { scenario } = read;
-  const document = Object(read.document);
-  const actions = touches.map(([second, action]): UserAction => {
-    const timeline = [...(document.timeline ?? []), { at: `${scenario.until}us`, ...action }];
-    const parsed = parseScenario(JSON.stringify({ ...document, timeline }));
-    const entry = 'scenario' in parsed ? parsed.scenario.timeline.at(-1) : undefined;
-    if (entry === undefined) throw new Error(JSON.stringify(parsed));
-    return { at: Math.round(second * 1e6), action: entry.action, isTouch: true };
-  });
+  const actions = touches.map(
+    ([second, action]): UserAction => ({
+      at: Math.round(second * 1e6),
+      action: readTimelineAction(read, action),
+      isTouch: true,
+    }),
+  );
   const until = seconds * 1e6;
   return continueRun({ scenario, seed: seed ?? scenario.seed, actions, until });
 }

@@ -1,5 +1,6 @@
-import { describe, expect, it } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
 import { compareRuns } from '../../../../src/explain/comparison/compareRuns';
+import type { History } from '../../../../src/player/history';
 import { createHistory } from '../../../support/components';
 import { branch } from '../../../support/gestures';
 import { webAutoscaler, webDeployment } from '../../../support/kubeCluster';
@@ -52,9 +53,17 @@ const MANY_APPS: Setting = {
 };
 const NEW_POD = { ...atFifteen({ do: 'apply', objects: [pod('new')] }), picture: 'placement' };
 
-function play({ source, seconds }: Setting, seed?: number) {
+/** A comparison leaves its runs as they were, so the tests of a setting share one. */
+const runs = new Map<string, History>();
+afterAll(() => runs.clear());
+
+function play({ source, seconds }: Setting, seed?: number): History {
+  const key = JSON.stringify([source, seconds, seed]);
   const { scenario } = readSource(source);
-  return playUntil({ scenario, seed: seed ?? scenario.seed, actions: [] }, seconds * 1e6);
+  const input = { scenario, seed: seed ?? scenario.seed, actions: [] };
+  const run = runs.get(key) ?? playUntil(input, seconds * 1e6);
+  runs.set(key, run);
+  return run;
 }
 
 async function ask(setting: Setting, written: Written, seed?: number): Promise<Compared> {

@@ -4,12 +4,12 @@ import type { Action } from '../../../../src/actions/registry';
 import { compareRuns } from '../../../../src/explain/comparison/compareRuns';
 import type { ComparisonRequest, RunDifference } from '../../../../src/explain/comparison/types';
 import type { History } from '../../../../src/player/history';
-import type { RunInput, Scenario } from '../../../../src/scenario/format/types';
-import { parseScenario } from '../../../../src/scenario/read/yaml';
+import type { RunInput } from '../../../../src/scenario/format/types';
 import { createHistory } from '../../../support/components';
 import { branch } from '../../../support/gestures';
 import { parseScenarioOnce } from '../../../support/parsedScenarios';
 import { readScenarioFile } from '../../../support/testApp';
+import { readTimelineAction, type Source } from '../../../support/timelineActions';
 
 export interface Compared {
   readonly own: History;
@@ -20,11 +20,6 @@ export interface Compared {
 
 /** A line for the terminal, or an action as a timeline has it. */
 export type Written = string | Record<string, unknown>;
-
-export interface Source {
-  readonly scenario: Scenario;
-  readonly document: object;
-}
 
 /** `source` is the name of a shipped scenario, or a document's fields. */
 export function readSource(source: string | object): Source {
@@ -38,12 +33,10 @@ export function readSource(source: string | object): Source {
   return read;
 }
 
-export function readAction({ scenario, document }: Source, written: Written): Action {
-  if (typeof written === 'string') return { do: 'kubectl', command: `kubectl ${written}` };
-  const timeline = [...(document.timeline ?? []), { at: `${scenario.until}us`, ...written }];
-  const read = parseScenario(JSON.stringify({ ...document, timeline }));
-  if (!('scenario' in read)) throw new Error(JSON.stringify(read));
-  return read.scenario.timeline.at(-1).action;
+export function readAction(source: Source, written: Written): Action {
+  return typeof written === 'string'
+    ? { do: 'kubectl', command: `kubectl ${written}` }
+    : readTimelineAction(source, written);
 }
 
 /** A run that is computed only up to `at`. */

@@ -27,6 +27,12 @@ const CANVASES = Object.values(MIN_CANVASES);
 
 const countTo = (last: number) => Array.from({ length: last }, (_, i) => i + 1);
 
+/** Returns a check that holds the first time that it is given a value. */
+function createNoveltyCheck(): (value: unknown) => boolean {
+  const seen = new Set<string>();
+  return (value) => seen.size < seen.add(JSON.stringify(value)).size;
+}
+
 /** Two things are meant: a pod that does not fit sticks out of its node, and a request crosses the server's frame. */
 function findProblems(marks, canvas): string[] {
   const overfull = marks.flatMap(({ key }) => /^lifted\/(.+)/.exec(key)?.[1] ?? []);
@@ -174,18 +180,16 @@ describe.each(SHIPPED_LEVELS)('$id', ({ id, text }) => {
       const context = { lang, scenario: level.scenario };
       const plays = [level.lab.solution, ...level.lab.wrong.map(({ actions }) => actions)];
       const sentences: string[] = [];
+      // The plays of a level begin alike, and most of their shots are the same drawing.
+      const isNewStart = createNoveltyCheck();
+      const isNewDrawing = createNoveltyCheck();
       for (const moves of [...plays.map(listMoves), null]) {
         const play = structuredClone(await level.play(moves));
         const { turns, frames } = play;
         const shots = buildWholeFilm({ view, context, play, isStudents: moves !== null });
-        for (const count of countTo(moves?.length ?? 0))
-          shots.push(
-            ...buildMoveFilm({
-              view,
-              context,
-              play: await level.play(moves?.slice(0, count) ?? []),
-            }),
-          );
+        const starts = countTo(moves?.length ?? 0).map((count) => moves.slice(0, count));
+        for (const start of starts.filter(isNewStart))
+          shots.push(...buildMoveFilm({ view, context, play: await level.play(start) }));
         for (const canvas of CANVASES) {
           const boards = turns.flatMap((turn, i) => {
             const picture = frames.findLast(({ moveCount }) => moveCount <= i)?.picture;
@@ -209,6 +213,7 @@ describe.each(SHIPPED_LEVELS)('$id', ({ id, text }) => {
             });
           });
           for (const marks of [...boards, ...shots.map((shot) => shot.layout(canvas))]) {
+            if (!isNewDrawing([canvas, marks])) continue;
             expect(new Set(marks.map(({ key }) => key)).size, 'unique keys').toBe(marks.length);
             const outside = marks.filter(
               ({ x, y, width, height }) =>

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 
 import { act } from 'react';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import {
   FaultSetting,
   NextFaultLinks,
@@ -10,9 +10,6 @@ import type { OpenedLab } from '../../../../../src/features/session/saved-work/o
 import { updateWork } from '../../../../../src/features/session/saved-work/savedWork';
 import { partial } from '../../../../support/partial';
 import { renderAlone } from '../../../../support/renderAlone';
-
-// The real module needs the build's plugin for YAML files.
-vi.mock('../../../../../src/features/session/catalog/shippedLabs', () => ({}));
 
 describe('the links to other faults', () => {
   async function listLinks(Links: typeof FaultSetting, seed: number) {

@@ -8,11 +8,6 @@ import type { CatalogEntry } from '../../../../../src/store/services/library';
 import { WAIT_OPTIONS } from '../../../../support/mountApp';
 import { openApp, type TestApp } from '../../../../support/testApp';
 
-vi.mock(
-  '../../../../../src/features/session/catalog/shippedLabs',
-  () => import('../../../../support/labEntries'),
-);
-
 // @vitest-environment happy-dom
 
 let root: Root;

@@ -20,11 +20,6 @@ import { partial } from '../../../../support/partial';
 import { renderAlone } from '../../../../support/renderAlone';
 import { startApp } from '../../../../support/testApp';
 
-vi.mock(
-  '../../../../../src/features/session/catalog/shippedLabs',
-  () => import('../../../../support/labEntries'),
-);
-
 /** Two lessons of the overview, one of the chapter on filtering, and two optional ones. */
 const ENTRIES = partial<CatalogEntry[]>([
   { id: 'cluster-components', title: { en: 'Components' }, minutes: 20 },
