@@ -173,7 +173,9 @@ async function showCommandSteps(page, site) {
     await prompt.press('Enter');
   }
   // The picture is taken when the scheduler has chosen a node for the first web pod.
-  await page.locator('.map-drawing .kit-message', { hasText: 'Bind web' }).waitFor();
+  await page
+    .locator('.map-drawing .kit-message', { hasText: /^web.* → / })
+    .waitFor({ timeout: 90_000 });
   await page
     .locator('.map-drawing [data-layer="nodes"][data-entity^="pod/default/web"]')
     .first()
