@@ -180,8 +180,12 @@ test('the lesson preview follows the cursor and the text, and the draft runs as 
   await rewrite('Two are enough', 'clauses: Two: enough');
   await expect(problems).toContainText('1 problem');
   await expect(narration).toHaveText('Two are enough.');
-  await rewrite('Two: enough', 'clauses: [Two go on.]');
-  await rewrite('equals: 1', 'if: { path: etcd.leaderCount, equals: 2 }');
+  await rewrite('Two: enough', 'clauses: [Two, then, go on.]');
+  await expect(problems).toContainText('the comma after "Two"');
+  await rewrite('Two, then', 'clauses: [Two go on.]');
+  await rewrite('equals: 1', 'if: { path: etcd.leaderCount, equals: "1" }');
+  await expect(problems).toContainText('write equals: 1');
+  await rewrite('equals: "1"', 'if: { path: etcd.leaderCount, equals: 2 }');
   await expect(problems).toContainText(
     'Line 19no option is right in this run: etcd.leaderCount is 1',
   );
