@@ -20,7 +20,7 @@ import { isSameJson } from '../sim/base/kernel/json';
 import { loadComponents } from '../sim/cluster/assembly/registry';
 import type { ViewObject } from '../sim/cluster/inspection/viewObject';
 import type { ClusterWorld } from '../sim/kube/contract/contract';
-import type { LazyQueryName } from './lazyQueries';
+import type { CoreQueryName, LazyQueryName } from './lazyQueries';
 import { PENDING_STEP } from './lessons/lessonResolver';
 import type {
   CursorMove,
@@ -41,8 +41,6 @@ import { findCalmEnd } from './run/findCalmEnd';
 import { FrameBuilder } from './run/frameBuilder';
 import type { HeadStart } from './run/headStart';
 
-/** Frequent queries that are handled here. All others are loaded lazily. */
-type CoreQueryName = Exclude<QueryName, LazyQueryName>;
 type QueryHandler<Q extends QueryName> = (
   request: Queries[Q]['request'],
 ) => Queries[Q]['response'] | Promise<Queries[Q]['response']>;

@@ -39,67 +39,29 @@ import {
   loadDiagnosisHandlers,
   loadFigureHandlers,
 } from './lessons/scene';
-import type { DeliveryExplanation, Queries } from './protocol/types';
+import type { DeliveryExplanation, Queries, QueryName } from './protocol/types';
 import { computeRunFingerprint } from './runFingerprint';
 
-type PlayerQueryName =
-  | 'factCauses'
-  | 'charts'
-  | 'objectLife'
-  | 'shortfall'
-  | 'services'
-  | 'namespace'
-  | 'workloadHistory'
-  | 'problems'
-  | 'why'
-  | 'whySearch'
-  | 'fieldWrites'
-  | 'changes'
-  | 'changeTiming'
-  | 'steps'
-  | 'labChecklist'
-  | 'labHarm'
-  | 'level'
-  | 'guideReport'
-  | 'answer'
-  | 'chain'
-  | 'chart'
-  | 'foldedChart'
-  | 'lastFiring'
-  | 'completions'
-  | 'checksumMismatch'
-  | 'experiment'
-  | 'experimentSetup'
-  | 'experimentCell'
-  | 'experimentProgress'
-  | 'experimentWarnings'
-  | 'lessonWarnings'
-  | 'commandEnd'
-  | 'runsSetup'
-  | 'explain'
-  | 'failedCommands'
-  | 'failureInput'
-  | 'failurePlan'
-  | 'failureCell'
-  | 'failureFindings'
-  | 'feedStops'
-  | 'fingerprint'
-  | 'missedActions'
-  | 'notes'
-  | 'proof'
-  | 'realCluster'
-  | 'runFingerprint'
-  | 'stateFingerprint'
-  | 'scene'
-  | 'figureViews'
-  | 'snapshot'
-  | 'statechart'
-  | 'trace'
-  | 'traceHash'
-  | 'transcript'
-  | 'traceChecksums'
-  | 'attempt';
-export type LazyQueryName = PlayerQueryName | keyof QueryMap;
+/** Frequent queries, which the player handles itself. */
+export type CoreQueryName =
+  | 'askSide'
+  | 'before'
+  | 'breaks'
+  | 'captions'
+  | 'compare'
+  | 'compute'
+  | 'difference'
+  | 'event'
+  | 'feed'
+  | 'hiddenEvents'
+  | 'lesson'
+  | 'milestones'
+  | 'timeline'
+  | 'view';
+
+export type LazyQueryName = Exclude<QueryName, CoreQueryName>;
+
+type PlayerQueryName = Exclude<LazyQueryName, keyof QueryMap>;
 
 export async function runLazyQuery(
   context: PlayerQueryContext,
