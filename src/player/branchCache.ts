@@ -65,17 +65,11 @@ export class BranchCache {
     return history;
   }
 
-  /** Returns the run of a recently viewed branch, or null. */
-  findCached(actions: readonly UserAction[]): History | null {
-    const key = JSON.stringify(actions);
-    if (key === JSON.stringify(this.liveRun?.input.actions)) return this.liveRun;
-    return this.entries.find((entry) => entry.key === key)?.history ?? null;
-  }
-
   /** Returns a branch's run, which may be only partly computed. */
   getOrCreate(actions: readonly UserAction[]): History {
     const key = JSON.stringify(actions);
-    if (this.liveRun !== null && this.findCached(actions) === this.liveRun) return this.liveRun;
+    if (this.liveRun !== null && key === JSON.stringify(this.liveRun.input.actions))
+      return this.liveRun;
     const cached = this.entries.find((entry) => entry.key === key);
     // A run with another end is replaced by a fork that inherits its events.
     const isReusable = cached !== undefined && cached.history.input.until === this.extendedUntil;

@@ -16,19 +16,13 @@ export interface LoadedRun {
   readonly lesson: ResolvedLesson;
   /** The simulated time up to which the run has been computed. */
   readonly computedUntil: number;
-  /** Whether the run and its other branches are fully computed. */
+  /** Whether the run and its lesson's branches are fully computed. */
   readonly isComplete: boolean;
   readonly isIdle?: RunView['isIdle'];
   /** The parts of the document that the cluster rejected, if any. */
   readonly refused?: RunView['refusedInputs'];
   readonly hasUsers?: RunView['hasUsers'];
 }
-
-export const EMPTY_TIMELINE: TimelineView = {
-  start: 0,
-  end: 0,
-  events: [],
-};
 
 /**
  * Returns how many events are known to be no later than `at`. It may be too low if the timeline omits

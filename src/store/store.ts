@@ -47,8 +47,6 @@ export interface State {
    */
   readonly workload: string;
   readonly branches: Branches;
-  /** The other branches' timelines, by name. */
-  readonly branchTimelines: Readonly<Record<string, TimelineView>>;
   /** The branch being compared with the current one, or null. */
   readonly comparison: Comparison | null;
   readonly guesses: Guesses;
@@ -95,7 +93,6 @@ export const EMPTY_RUN_STATE: Omit<State, PageField> = {
   selection: null,
   workload: '',
   branches: INITIAL_BRANCHES,
-  branchTimelines: {},
   comparison: null,
   guesses: {},
   chain: null,

@@ -218,7 +218,7 @@ export class InProcessPlayer implements Player {
     const interim = target ?? (options.isReplay ? run.furthestPosition : null);
     const frame = this.buildFrame(interim ?? run.resolveTarget('start', this.cursor), true);
     const { view } = run;
-    const pending = target === null ? { to: options.at, since, timelines: view.timelines } : null;
+    const pending = target === null ? { to: options.at, since, timeline: view.timeline } : null;
     // While a run has no frame but its start, the caller may show a stored picture instead.
     if (target === null) this.frames.reset();
     this.background = new BackgroundWork(run, (grown) => listener.onProgress(grown), pending);

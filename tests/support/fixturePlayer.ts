@@ -93,13 +93,13 @@ export const lessonAnswer: Queries['lesson']['response'] = {
   openingCursor: { at: 5 * second, eventCount: 5 },
 };
 
-export function createCompleteRun(branch: string): RunView {
+export function createCompleteRun(): RunView {
   return {
     computedUntil: 10 * second,
     isComplete: true,
     end: { at: 10 * second, eventCount: 10 },
     failure: null,
-    timelines: { [branch]: tenEvents },
+    timeline: tenEvents,
     lesson: lessonAnswer,
     breakpoints: [],
   };
@@ -112,9 +112,9 @@ export class FixturePlayer implements Player {
   failNext: Error | null = null;
   private at = 0;
 
-  async open(_input: RunInput, { at, branch }: OpenOptions): Promise<OpenResult> {
+  async open(_input: RunInput, { at }: OpenOptions): Promise<OpenResult> {
     this.at = this.resolve(at);
-    return { frame: this.frame(true), run: createCompleteRun(branch), isTargetPending: false };
+    return { frame: this.frame(true), run: createCompleteRun(), isTargetPending: false };
   }
 
   async seek(to: CursorMove): Promise<Frame> {

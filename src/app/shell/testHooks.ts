@@ -85,8 +85,7 @@ export function createTestHooks({ store, session, address, startOver }: TestHook
       startOver();
     },
     snapshot() {
-      const { run, instant, playback, selection, branches, comparison, branchTimelines } =
-        store.getState();
+      const { run, instant, playback, selection, branches, comparison } = store.getState();
       const { objects, eventCount, end, compared, ...rest } = instant;
       return {
         // Scripts know a what-if as a part of its lesson.
@@ -101,7 +100,7 @@ export function createTestHooks({ store, session, address, startOver }: TestHook
           label,
           actions: actions.length,
         })),
-        ghosts: Object.keys(branchTimelines),
+        ghosts: branches.list.map(({ name }) => name).filter((name) => name !== branches.current),
         beside: comparison?.target ?? null,
         besideAt: (comparison && compared?.other.at) ?? null,
         view: describeView(store.getState()),

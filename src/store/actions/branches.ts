@@ -3,15 +3,9 @@
 import { type Branches, type Cursor, renameBranch } from '../branches';
 import type { Store } from '../store';
 
-/**
- * Stores an edited list of branches, and discards the timelines of removed branches. Only for edits
- * that do not change the run being shown.
- */
+/** Stores an edited list of branches. Only for edits that do not change the run being shown. */
 export function commitBranchEdit(store: Store, branches: Branches): void {
-  const remaining = Object.entries(store.getState().branchTimelines).filter(([name]) =>
-    branches.list.some((branch) => branch.name === name),
-  );
-  store.setState({ branches, branchTimelines: Object.fromEntries(remaining) });
+  store.setState({ branches });
 }
 
 export function labelBranch(store: Store, name: string, label: string, cursor: Cursor): void {

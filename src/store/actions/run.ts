@@ -10,7 +10,6 @@ import { NO_CAPTIONS } from '../captions';
 import { NO_COMMAND_PLAYBACK } from '../commandSteps';
 import { clearAnswers } from '../guesses';
 import { applyFrame, applyGrowth, EMPTY_INSTANT, type Instant } from '../instant';
-import { EMPTY_TIMELINE } from '../loadedRun';
 import type { RequestedRun } from '../request';
 import { getTimeToCompute } from '../seekTime';
 import { EMPTY_RUN_STATE, type State, type Store } from '../store';
@@ -147,18 +146,12 @@ export function showCommandSearch(store: Store, commandSearch: State['commandSea
 function toRunState(
   view: RunView,
   input: RunInput,
-  { branches, marks }: Pick<State, 'branches' | 'marks'>,
-): Pick<State, 'run' | 'branchTimelines' | 'marks'> {
-  const { timelines, lesson, breakpoints, computedUntil, isComplete, isIdle, hasUsers } = view;
+  { marks }: Pick<State, 'marks'>,
+): Pick<State, 'run' | 'marks'> {
+  const { timeline, lesson, breakpoints, computedUntil, isComplete, isIdle, hasUsers } = view;
   const refused = view.refusedInputs;
-  const { [branches.current]: timeline = EMPTY_TIMELINE, ...timelinesByName } = timelines;
-  // Ignores the timelines of branches that were removed while the player was computing.
-  const otherTimelines = Object.entries(timelinesByName).filter(([name]) =>
-    branches.list.some((branch) => branch.name === name),
-  );
   return {
     run: { input, timeline, lesson, computedUntil, isComplete, isIdle, refused, hasUsers },
-    branchTimelines: Object.fromEntries(otherTimelines),
     marks: { ...marks, breakpointHits: breakpoints },
   };
 }

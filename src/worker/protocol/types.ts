@@ -131,14 +131,13 @@ export interface ResolvedLessonStep {
 export interface RunView {
   /** Everything up to this virtual time is known. */
   readonly computedUntil: number;
-  /** The run and its branches have been computed to their ends. */
+  /** The run and the branches that its lesson refers to have been computed to their ends. */
   readonly isComplete: boolean;
   /** The run is incomplete, and nothing more is computed until it is needed. */
   readonly isIdle?: true;
   readonly end: Frame['end'];
   readonly failure: RunFailure | null;
-  /** The timeline of each branch, by name. */
-  readonly timelines: Readonly<Record<string, TimelineView>>;
+  readonly timeline: TimelineView;
   readonly lesson: Queries['lesson']['response'];
   /** The points where the run meets a breakpoint condition. */
   readonly breakpoints: readonly BreakHit[];
@@ -153,7 +152,7 @@ export interface OpenOptions {
   readonly at: SeekTarget;
   /** The name of the branch that the input describes. */
   readonly branch: string;
-  /** The actions of the other branches, by name. */
+  /** The actions of the other branches, by name. Their code is loaded, but they are not computed. */
   readonly otherBranches: Readonly<Record<string, readonly UserAction[]>>;
   readonly breaks: readonly BreakSpec[];
   /** Resolve only once the target is reached, however long that takes. */
@@ -319,7 +318,7 @@ export interface Queries
     response: readonly string[];
   };
   /**
-   * Computes the run up to a time, or else whole and with its branches. The listener has the result
+   * Computes the run up to a time, or else whole with its lesson's branches. The listener has the result
    * before the response.
    */
   compute: { request: { readonly until?: number }; response: null };

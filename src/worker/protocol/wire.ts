@@ -48,8 +48,6 @@ export type WorkerReply =
 export type WireOpenResult = Omit<OpenResult, 'run'> & { readonly run: WireRun };
 
 interface WireRun {
-  /** Names of the branches, in order. */
-  readonly names: readonly string[];
   readonly patch: Patch | null;
 }
 
@@ -68,10 +66,9 @@ export class RunViewEncoder {
   private sent: RunView | null = null;
 
   pack(run: RunView): WireRun {
-    const names = Object.keys(run.timelines);
-    const patch = createPatch(getPatchBase(this.sent, names), run);
+    const patch = createPatch(this.sent, run);
     this.sent = run;
-    return { names, patch };
+    return { patch };
   }
 }
 
@@ -79,26 +76,12 @@ export class RunViewEncoder {
 export class RunViewDecoder {
   private received: RunView | null = null;
 
-  unpack({ names, patch }: WireRun): RunView {
-    const base = getPatchBase(this.received, names);
+  unpack({ patch }: WireRun): RunView {
+    const base = this.received;
     // The encoder used the same base, or sent the whole run if there was none.
     this.received = (patch === null ? base : applyPatch(base, patch)) as RunView;
     return this.received;
   }
-}
-
-/**
- * Returns the base that both ends agree on. A new branch's timeline starts from that of the viewed
- * branch.
- */
-function getPatchBase(run: RunView | null, names: readonly string[]): RunView | null {
-  if (run === null) return null;
-  const [shown] = Object.values(run.timelines);
-  const timelines = names.flatMap((name) => {
-    const timeline = run.timelines[name] ?? shown;
-    return timeline === undefined ? [] : [[name, timeline] as const];
-  });
-  return { ...run, timelines: Object.fromEntries(timelines) };
 }
 
 /**

@@ -1,4 +1,4 @@
-/** `ActiveRun`: computes the viewed run and its branches in slices, and resolves its lesson. */
+/** `ActiveRun`: computes the viewed run and its lesson's branches in slices, and resolves its lesson. */
 
 import type { BranchCache } from '../../player/branchCache';
 import { BreakpointScanner } from '../../player/breakpoints';
@@ -32,24 +32,20 @@ const LOOKAHEAD_MICROS = 4 * SECOND;
 const START: RunPosition = { at: 0, eventCount: 0 };
 
 /**
- * The viewed run and its other branches while they are computed. The viewed run comes first, so
- * that the others can inherit its prefix.
+ * The viewed run and the preset branches that its lesson refers to, while they are computed. The
+ * viewed run comes first, so that the others can inherit its prefix.
  */
 export class ActiveRun {
   readonly history: History;
   breakpoints: BreakpointScanner;
   /** See `OpenOptions`. */
   omitsHiddenEvents = false;
-  /** The branches whose computation has started, by name. */
-  private readonly startedBranches: Map<string, History>;
-  private readonly pendingBranches: {
-    readonly name: string;
-    readonly actions: readonly UserAction[];
-  }[];
+  /** The actions of the preset branches that have yet to be computed. */
+  private readonly pendingBranches: (readonly UserAction[])[];
   /** The history being computed; null when all are complete. */
   private computingHistory: History | null;
   private readonly lesson: LessonResolver;
-  /** How far the viewed run is needed. The other branches are needed once it is complete. */
+  /** How far the viewed run is needed. The preset branches are needed once it is complete. */
   private neededUntil: Micros;
   private resolveCompleted: () => void = () => {};
   /** Resolves when all branches are computed. */
@@ -60,7 +56,7 @@ export class ActiveRun {
   constructor(
     private readonly branchCache: BranchCache,
     private readonly input: RunInput,
-    { branch, otherBranches, breaks, computesOnDemand }: OpenOptions,
+    { breaks, computesOnDemand }: OpenOptions,
   ) {
     const isOnDemand = computesOnDemand && breaks.length === 0 && waitsForUser(input);
     this.neededUntil = isOnDemand ? 0 : Number.POSITIVE_INFINITY;
@@ -69,18 +65,9 @@ export class ActiveRun {
     if (input.scenario.tries && input.actions.at(-1)?.isTouch)
       branchCache.dropLargerRuns(this.history);
     this.breakpoints = new BreakpointScanner(breaks);
-    this.startedBranches = new Map([[branch, this.history]]);
-    for (const [name, actions] of Object.entries(otherBranches)) {
-      const cached = branchCache.findCached(actions);
-      if (cached !== null) this.startedBranches.set(name, cached);
-    }
-    this.pendingBranches = [
-      ...Object.entries(otherBranches).map(([name, actions]) => ({ name, actions })),
-      ...getMentionedBranches(input).map((letter) => ({
-        name: '',
-        actions: getPresetBranchActions(input, letter),
-      })),
-    ];
+    this.pendingBranches = getMentionedBranches(input).map((letter) =>
+      getPresetBranchActions(input, letter),
+    );
     this.lesson = new LessonResolver(this.history, this.getPresetBranch);
     this.computingHistory = this.history;
     this.advanceToNextBranch();
@@ -93,7 +80,7 @@ export class ActiveRun {
   /** Whether the run is unfinished, but computed as far as it is needed. */
   private get isIdle(): boolean {
     if (!this.history.isComplete) return this.history.computedUntil >= this.neededUntil;
-    // Touches can extend a run by hours, through which its other branches need not follow.
+    // Touches can extend a run by hours, through which the preset branches need not follow.
     return !this.isComplete && !this.isWhollyNeeded && isMadeForTouch(this.input);
   }
 
@@ -163,10 +150,7 @@ export class ActiveRun {
   private advanceToNextBranch(): void {
     while (this.computingHistory?.isComplete === true && this.breakpoints.scan(this.history)) {
       const next = this.pendingBranches.shift();
-      this.computingHistory =
-        next === undefined ? null : this.branchCache.getOrCreate(next.actions);
-      if (next !== undefined && next.name !== '' && this.computingHistory !== null)
-        this.startedBranches.set(next.name, this.computingHistory);
+      this.computingHistory = next === undefined ? null : this.branchCache.getOrCreate(next);
     }
     if (this.computingHistory === null) this.resolveCompleted();
   }
@@ -209,15 +193,12 @@ export class ActiveRun {
 
   /** What is known of the run so far. */
   get view(): RunView {
-    const timelines = [...this.startedBranches].map(
-      ([name, { timeline }]) =>
-        [name, this.omitsHiddenEvents ? omitHiddenEvents(timeline) : timeline] as const,
-    );
-    return this.buildView(Object.fromEntries(timelines));
+    const { timeline } = this.history;
+    return this.buildView(this.omitsHiddenEvents ? omitHiddenEvents(timeline) : timeline);
   }
 
-  /** `timelines` may be those of an earlier view. */
-  buildView(timelines: RunView['timelines']): RunView {
+  /** `timeline` may be that of an earlier view. */
+  buildView(timeline: TimelineView): RunView {
     const { history } = this;
     const isComplete = this.isComplete && this.input.now === undefined;
     const { summary } = this.input.scenario;
@@ -230,7 +211,7 @@ export class ActiveRun {
       ...(this.isIdle && { isIdle: true }),
       end: { at: history.endAt, eventCount: history.length },
       failure: this.failure,
-      timelines,
+      timeline,
       lesson: {
         steps: this.lesson.resolveLessonSteps(isComplete),
         openingCursor: this.resolveTarget('poster', START),
@@ -280,7 +261,9 @@ function omitHiddenEvents(timeline: TimelineView): TimelineView {
 
 /** Returns the letters of the preset branches that the lesson refers to. */
 function getMentionedBranches({ scenario }: RunInput): readonly string[] {
-  const letters = JSON.stringify(scenario.lesson).matchAll(/"branch":"([A-D])"/g);
+  const letters = JSON.stringify([scenario.lesson, scenario.summary?.facts]).matchAll(
+    /"branch":"([A-D])"/g,
+  );
   return [...new Set([...letters].map(([, letter]) => letter ?? 'A'))];
 }
 

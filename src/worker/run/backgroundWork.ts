@@ -22,8 +22,8 @@ export interface PendingTarget {
   readonly to: SeekTarget;
   /** When the run was opened, by `performance.now()`. */
   readonly since: number;
-  /** The timelines that were sent to the page when the run was opened. */
-  readonly timelines: RunView['timelines'];
+  /** The timeline that was sent to the page when the run was opened. */
+  readonly timeline: RunView['timeline'];
 }
 
 export class BackgroundWork {
@@ -114,12 +114,12 @@ export class BackgroundWork {
   private reportGrowth(): void {
     if (this.growth !== null) this.growth.reportedAt = performance.now();
     const { run, pendingTarget } = this;
-    // Timelines are the largest part of a report, so they are not rebuilt until the target is
-    // reached. Lessons are the exception, because their playback needs the timelines.
-    const defersTimelines =
+    // The timeline is the largest part of a report, so it is not rebuilt until the target is
+    // reached. Lessons are the exception, because their playback needs the timeline.
+    const defersTimeline =
       this.isAwaitingTarget && run.needsComputing && run.history.input.scenario.lesson.length === 0;
     this.report(
-      pendingTarget && defersTimelines ? run.buildView(pendingTarget.timelines) : undefined,
+      pendingTarget && defersTimeline ? run.buildView(pendingTarget.timeline) : undefined,
     );
   }
 }

@@ -89,7 +89,8 @@ export function withHeadStart(
       catchingUp = { scenario, done };
       const { frame } = first;
       const { at: computedUntil, end } = frame;
-      const rest = { isComplete: false, failure: null, timelines: {}, breakpoints: [] };
+      const timeline = { start: 0, end: 0, events: [] };
+      const rest = { isComplete: false, failure: null, timeline, breakpoints: [] };
       return {
         frame,
         run: { ...rest, computedUntil, end, lesson: { steps, openingCursor: null } },

@@ -363,7 +363,7 @@ describe('messages', () => {
     });
 
     test('the page replaces a worker whose reply is invalid, and settles the pending call', async () => {
-      const progress = { names: ['A'], patch: { f: { timelines: { v: {} } } } };
+      const progress = { patch: { f: { timeline: { v: {} } } } };
       const real = [
         { id: 0, answer: { run: progress } },
         { id: 0, error: 'no' },

@@ -49,7 +49,7 @@ function renderQuery(options = {}) {
       change(() => {
         requestRun(store, { input, branches: INITIAL_BRANCHES, change: { kind: 'end' } }, 'start');
         const frame = { ...EMPTY_INSTANT, changed: [] };
-        showRequestedRun(store, { run: { timelines: {} }, frame, isTargetPending: false });
+        showRequestedRun(store, { run: {}, frame, isTargetPending: false });
       }),
   };
 }

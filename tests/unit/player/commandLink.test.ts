@@ -58,10 +58,7 @@ test('a distant target is reported when it is reached, and the timeline follows'
   const timeline = await player.query('timeline', {});
   expect(reports.map(({ isComplete }) => isComplete)).toEqual([false, true]);
   expect(reports[0]?.computedUntil).toBeGreaterThanOrEqual(6e6);
-  expect(reports.map(({ timelines }) => timelines)).toEqual([
-    opened.run.timelines,
-    { A: timeline },
-  ]);
+  expect(reports.map((report) => report.timeline)).toEqual([opened.run.timeline, timeline]);
   expect(player.isAwaitingTarget).toBe(false);
 });
 

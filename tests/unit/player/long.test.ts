@@ -125,7 +125,7 @@ describe('a run that is too long to keep in memory', () => {
     const listener = { onProgress: (run: RunView) => updates.push(run), onRestarted: () => {} };
     await long.open(input, { at: 'start', branch: 'A', otherBranches: {}, breaks: [] }, listener);
     await long.seek({ at: 50 * MINUTE });
-    expect(updates.at(-1)?.timelines.A?.detailed?.to).toBeGreaterThan(50 * MINUTE);
+    expect(updates.at(-1)?.timeline.detailed?.to).toBeGreaterThan(50 * MINUTE);
   });
 
   it('answers a far seek after replaying one page, and lists the events around it later', async () => {
@@ -137,7 +137,7 @@ describe('a run that is too long to keep in memory', () => {
     const before = countReplays();
     const { at } = await player.seek({ eventCount: 14_500 });
     expect(countReplays() - before).toBe(1);
-    const getDetailed = () => updates.at(-1)?.timelines.A?.detailed ?? expect.fail('no detail');
+    const getDetailed = () => updates.at(-1)?.timeline.detailed ?? expect.fail('no detail');
     const first = getDetailed();
     expect([first.from < at, at < first.to]).toEqual([true, true]);
     await expect.poll(() => getDetailed().to).toBeGreaterThan(first.to);

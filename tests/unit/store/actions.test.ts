@@ -3,7 +3,6 @@
 import { expect, test } from 'vitest';
 import { isAtMoment } from '../../../src/features/session/playback/isAtMoment';
 import type { UserAction } from '../../../src/scenario/format/types';
-import { commitBranchEdit } from '../../../src/store/actions/branches';
 import { leaveCommandStep, movePresent } from '../../../src/store/actions/commandSteps';
 import { askWhy, closeWhy, showAnswer, showProblems } from '../../../src/store/actions/diagnosis';
 import { focusWorkload, showCausalChain } from '../../../src/store/actions/focus';
@@ -26,12 +25,6 @@ function createStore(state: Parameters<typeof partial<State>>[0] = {}) {
   store.setState(partial<State>(state));
   return store;
 }
-
-test('a dropped branch loses its timeline', () => {
-  const store = createStore({ branchTimelines: { B: {}, C: {} } });
-  commitBranchEdit(store, partial<State['branches']>({ list: [{ name: 'A' }, { name: 'C' }] }));
-  expect(Object.keys(store.getState().branchTimelines)).toEqual(['C']);
-});
 
 test('looking back keeps the present, and any other seek gives it up', () => {
   const store = createStore();

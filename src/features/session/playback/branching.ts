@@ -199,15 +199,13 @@ async function applyChange(
   context: CommandContext,
   change: { readonly branches: Branches; readonly cursor: Cursor } | null,
 ): Promise<void> {
-  const { run, branches, branchTimelines, instant } = context.store.getState();
+  const { run, branches, instant } = context.store.getState();
   if (change === null || run === null) return;
   const { branches: next, cursor } = change;
   const isSame = hasSameCurrentBranch(branches, next);
-  // Cached timelines of other branches are reused; a restored branch must be queried.
+  // The player learns of a restored branch only when a run is opened.
   const isKnown = next.list.every(
-    (branch) =>
-      branch.name === next.current ||
-      (branch.name in branchTimelines && branches.list.includes(branch)),
+    (branch) => branch.name === next.current || branches.list.includes(branch),
   );
   if (isSame && isKnown) commitBranchEdit(context.store, next);
   else await showBranch(context, next, isSame ? toCursor(instant) : cursor);

@@ -117,10 +117,8 @@ describe('a run on the wire', () => {
       branch: 'B',
       otherBranches: { A: [] },
     });
-    expect(Object.keys(next.timelines)).toEqual(['B', 'A']);
-    expect(next.timelines.A?.events).toEqual(first.timelines.A?.events);
     expect(pass(next)).toBeLessThan(all / 5);
-    // Switching back sends nothing new.
+    // Switching back sends only what differs.
     const back = await computeCompleteRun(player, createInput('minority-leader', 42), {
       ...opening,
       otherBranches: { B: late.actions },

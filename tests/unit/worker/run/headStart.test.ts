@@ -22,7 +22,7 @@ test('a head start matches what the player reports once it has caught up', async
     ...noopListener,
     onProgress: (grown) => updates.push(grown),
   });
-  expect(run.timelines).toEqual({});
+  expect(run.timeline.events).toEqual([]);
   await vi.waitUntil(() => updates.at(-1)?.isComplete, 60_000);
   for (const { lesson } of updates)
     expect(lesson.steps.slice(0, 2)).toEqual(run.lesson.steps.slice(0, 2));

@@ -82,7 +82,7 @@ describe('a playground that is computed on demand', () => {
     const whole = new InProcessPlayer();
     await whole.load(input);
     expect(await player.query('traceHash', {})).toEqual(await whole.query('traceHash', {}));
-    expect(getLatest()).toMatchObject({ isComplete: true, timelines: { A: {}, B: {} } });
+    expect(getLatest()).toMatchObject({ isComplete: true });
     expect(getLatest().isIdle).toBeUndefined();
   });
 
@@ -148,11 +148,11 @@ test('hidden events are reported only while they are asked for', async () => {
   const { events } = await player.query('timeline', {});
   const visible = events.filter((event) => event.visible);
   expect(visible.length).toBeLessThan(events.length);
-  expect(getLatest().timelines.A?.events).toEqual(visible);
+  expect(getLatest().timeline.events).toEqual(visible);
   await player.query('hiddenEvents', { areListed: true });
-  expect(getLatest().timelines.A?.events).toEqual(events);
+  expect(getLatest().timeline.events).toEqual(events);
   await player.query('hiddenEvents', { areListed: false });
-  expect(getLatest().timelines.A?.events).toEqual(visible);
+  expect(getLatest().timeline.events).toEqual(visible);
 });
 
 describe('long work', () => {

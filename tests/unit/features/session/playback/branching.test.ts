@@ -100,8 +100,9 @@ describe('acting on a run', () => {
     await session.act([crash('e4')]);
     expect(status('etcd/e4')).toBe('stopped');
     expect(names()).toEqual(['A', 'B']);
-    expect(Object.keys(store.getState().branchTimelines)).toEqual(['A']);
-    expect(store.getState().branchTimelines.A).toEqual(before);
+    await session.switchBranch('A');
+    await session.waitUntilComputed();
+    expect(store.getState().run?.timeline).toEqual(before);
   });
 
   it('can be undone and redone to the exact event, even in the middle of an instant', async () => {

@@ -1,8 +1,9 @@
-import { beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { NARRATORS } from '../../../../../src/explain/captions/narrators';
 import type { Narrator } from '../../../../../src/explain/captions/types';
 import { buildLink } from '../../../../../src/features/session/links/buildLink';
 import { getMomentKey } from '../../../../../src/features/session/links/momentKey';
+import { BranchCache } from '../../../../../src/player/branchCache';
 import { DEFAULT_RUN_LIMITS } from '../../../../../src/player/runLimits';
 import { formatLink } from '../../../../../src/protocols/link/link';
 import {
@@ -131,13 +132,16 @@ describe('a touch', () => {
 
   it('frees a long run once the user has started again', async () => {
     const limits = { ...DEFAULT_RUN_LIMITS, retainedBytes: 1e6 };
+    const drop = vi.spyOn(BranchCache.prototype, 'dropLargerRuns');
+    onTestFinished(() => drop.mockRestore());
     const { store, session, playUntil } = await openPlayedApp(TRIES, limits);
     await session.playAction(crash('e1'));
     await playUntil(says('result'));
     await session.returnToOriginalRun();
     await session.playAction(crash('e2'));
     expect(listBranches(store.getState())).toEqual(['A', 'B', 'C']);
-    expect(Object.keys(store.getState().branchTimelines)).toEqual(['A']);
+    const [a, , c] = store.getState().branches.list.map(({ actions }) => JSON.stringify(actions));
+    expect(drop.mock.contexts.at(-1)?.entries.map(({ key }) => key)).toEqual([a, c]);
   });
 
   it('stops at a limit of the run, and can start again', async () => {

@@ -24,7 +24,7 @@ class FakeWorker {
     const frame = { at: 7, eventCount: 3 };
     this.say({
       id,
-      answer: { frame, run: { names: [], patch: { v: { timelines: {}, ...run } } } },
+      answer: { frame, run: { patch: { v: run } } },
     });
     return vi.advanceTimersByTimeAsync(0);
   }
@@ -126,7 +126,7 @@ describe('a worker in an endless loop', () => {
   test('is noticed when it goes on with an idle run, although no call is waiting', async () => {
     const { workers, worker } = await open({ isIdle: true });
     vi.advanceTimersByTime(MAX_SILENCE_MS);
-    worker.say({ id: 0, progress: { names: [], patch: { f: {}, x: ['isIdle'] } } });
+    worker.say({ id: 0, progress: { patch: { f: {}, x: ['isIdle'] } } });
     vi.advanceTimersByTime(MAX_SILENCE_MS + 100);
     expect(workers).toHaveLength(2);
   });

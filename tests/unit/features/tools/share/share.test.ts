@@ -112,7 +112,6 @@ describe('the link of the moment', () => {
     expect(branches.list.map(({ name }) => name)).toEqual(['A', 'B']);
     expect(place).toMatchObject({ panels: ['raft', 'network'], notice: null });
     expect(view.lang).toBe('ko');
-    expect(there.store.getState().branchTimelines.A?.events.length).toBeGreaterThan(100);
   });
 
   it('reports panels that this version does not have', async () => {
