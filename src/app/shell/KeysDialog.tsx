@@ -1,13 +1,8 @@
 import './keysDialog.css';
 import { Modal } from '../../components/Modal';
 import { useLicenses } from '../../features/session/licenses/useLicenses';
-import { adaptKeyCap, groupKeyRows, isCharacterKey, type KeyGroup } from '../../hooks/keyCaps';
-import {
-  GLOBAL_KEY_ROWS,
-  type KeyDescriptionId,
-  type KeyRow,
-  LESSON_KEY_ROWS,
-} from '../../hooks/keymap';
+import { adaptKeyCap, groupKeyRows, isCharacterKey } from '../../hooks/keyCaps';
+import { GLOBAL_KEY_ROWS, type KeyRow, LESSON_KEY_ROWS } from '../../hooks/keymap';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Lang } from '../../i18n/text';
 import { changeView, type State } from '../../store/store';
@@ -136,17 +131,8 @@ function SingleKeySwitch() {
   );
 }
 
-interface KeysTexts {
+const en = {
   /** The description of each shortcut. */
-  readonly keys: Readonly<Record<KeyDescriptionId | 'title' | 'close' | 'hint', string>>;
-  readonly groups: Readonly<Record<KeyGroup | 'lesson', string>>;
-  readonly singleKeyShortcuts: string;
-  /** Explains the switch and which keys always work. */
-  readonly singleKeyHint: string;
-  readonly off: string;
-}
-
-const en: KeysTexts = {
   keys: {
     title: 'Keyboard',
     close: 'Close',
@@ -200,12 +186,13 @@ const en: KeysTexts = {
     page: 'Page',
   },
   singleKeyShortcuts: 'Single-key shortcuts',
+  /** Explains the switch and which keys always work. */
   singleKeyHint:
     'Off: only Space, arrows, Page keys, Home, End, Esc and Ctrl combinations do something.',
   off: 'off',
 };
 
-const ko: KeysTexts = {
+const ko: typeof en = {
   keys: {
     title: '단축키',
     close: '닫기',
@@ -263,4 +250,4 @@ const ko: KeysTexts = {
   off: '꺼짐',
 };
 
-export const keysTexts: Readonly<Record<Lang, KeysTexts>> = { en, ko };
+export const keysTexts: Readonly<Record<Lang, typeof en>> = { en, ko };

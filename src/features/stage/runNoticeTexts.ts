@@ -10,21 +10,6 @@ import {
 } from '../../player/runLimits';
 import { formatFactDuration, formatGroupedNumber } from '../../worker/lessons/narration';
 
-interface RunNoticeTexts {
-  readonly computing: (until: string) => string;
-  readonly cancelSeek: string;
-  /** Explains why a run was too large. The responsible setting is named after it. */
-  readonly tooLarge: (excess: LimitReport) => string;
-  /** Names the limit, and what a user can do about it in the page. */
-  readonly limit: (limit: ExceededLimit) => string;
-  readonly endsAt: (at: string) => string;
-  readonly playedOut: string;
-  readonly startAgain: string;
-  readonly fix: string;
-  readonly restarted: (at: string) => string;
-  readonly dismiss: string;
-}
-
 /**
  * Uses microseconds for short spans, because settings can be written that way and 0.001 ms is hard
  * to read.
@@ -50,10 +35,11 @@ export const SETTING_LABELS: Readonly<
   },
 };
 
-const en: RunNoticeTexts = {
-  computing: (until) => `Simulating up to ${until}…`,
+const en = {
+  computing: (until: string) => `Simulating up to ${until}…`,
   cancelSeek: 'Stop waiting',
-  tooLarge({ events, within, most, asked, setting }) {
+  /** Explains why a run was too large. The responsible setting is named after it. */
+  tooLarge({ events, within, most, asked, setting }: LimitReport) {
     const eventRate = `${formatGroupedNumber(events)} events in ${formatSpan(within)}`;
     const why =
       setting === null
@@ -65,17 +51,19 @@ const en: RunNoticeTexts = {
         : ` The most frequent API request is ${asked.request}, from a ${asked.by}.`;
     return `${why}, most of them ${most.type} at ${most.entity}.${request}`;
   },
-  limit: (limit) =>
+  /** Names the limit, and what a user can do about it in the page. */
+  limit: (limit: ExceededLimit) =>
     `It stopped because ${describeLimit(limit)}. A shorter run, a smaller cluster or fewer requests stay within the limit.`,
-  endsAt: (at) => `The run ends here, at ${at}.`,
+  endsAt: (at: string) => `The run ends here, at ${at}.`,
   fix: 'Set a longer interval at',
-  restarted: (at) => `The simulation stopped responding and was restarted. It is back at ${at}.`,
+  restarted: (at: string) =>
+    `The simulation stopped responding and was restarted. It is back at ${at}.`,
   playedOut: 'It has become as long as the page can keep.',
   startAgain: 'Start again',
   dismiss: 'Hide this message',
 };
 
-const ko: RunNoticeTexts = {
+const ko: typeof en = {
   computing: (until) => `${until}까지 시뮬레이션하고 있어요.`,
   cancelSeek: '그만 기다리기',
   tooLarge({ events, within, most, asked, setting }) {
@@ -109,4 +97,4 @@ const ko: RunNoticeTexts = {
   dismiss: '이 메시지 숨기기',
 };
 
-export const runNoticeTexts: Readonly<Record<Lang, RunNoticeTexts>> = { en, ko };
+export const runNoticeTexts: Readonly<Record<Lang, typeof en>> = { en, ko };

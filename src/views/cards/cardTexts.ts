@@ -1,39 +1,17 @@
-import type { ProcessView } from '../../actions/definition';
-import type { Lang } from '../../i18n/text';
-
 /**
  * English and Korean texts for the inspector's cards. Names of events, guards and entities are not
  * translated.
  */
-interface CardTexts {
-  readonly status: Readonly<Record<ProcessView['status'], string>>;
-  /** The process runs or keeps exiting, and a problem names it. */
-  readonly failing: string;
-  readonly changed: string;
-  readonly raw: string;
-  readonly copy: string;
-  readonly copied: string;
-  readonly notCopied: string;
-  readonly loading: string;
-  readonly enabledTransitions: string;
-  readonly fire: string;
-  readonly fireEvent: (event: string, target: string) => string;
-  /** What triggers a transition that the user cannot fire. */
-  readonly triggers: Readonly<Record<'message' | 'clock' | 'start' | 'work', string>>;
-  readonly firingCreatesBranch: string;
-  readonly causes: string;
-  readonly noCauses: string;
-  readonly effects: string;
-  readonly noEffects: string;
-  readonly allEffects: (count: number) => string;
-}
 
-const en: CardTexts = {
+import type { Lang } from '../../i18n/text';
+
+const en = {
   status: {
     running: 'Running.',
     stopped: 'Stopped.',
     paused: 'Paused. Incoming messages are queued.',
   },
+  /** The process runs or keeps exiting, and a problem names it. */
   failing: 'Not working.',
   changed: 'changed by this event',
   raw: 'Raw state',
@@ -43,7 +21,8 @@ const en: CardTexts = {
   loading: 'Reading the state',
   enabledTransitions: 'Possible now',
   fire: 'Fire',
-  fireEvent: (event, target) => `Fire ${event}, to ${target}`,
+  fireEvent: (event: string, target: string) => `Fire ${event}, to ${target}`,
+  /** What triggers a transition that the user cannot fire. */
   triggers: {
     work: 'triggered internally',
     message: 'triggered by a message',
@@ -55,11 +34,11 @@ const en: CardTexts = {
   noCauses: 'This event has no cause in the run: it was scheduled, or you triggered it.',
   effects: 'Effects',
   noEffects: 'Nothing visible follows from it.',
-  allEffects: (count) =>
+  allEffects: (count: number) =>
     count === 1 ? '1 event follows from it in all.' : `${count} events follow from it in all.`,
 };
 
-const ko: CardTexts = {
+const ko: typeof en = {
   status: {
     running: '실행 중이에요.',
     stopped: '멈춰 있어요.',
@@ -89,4 +68,4 @@ const ko: CardTexts = {
   allEffects: (count) => `모두 ${count}개의 이벤트가 여기서 이어져요.`,
 };
 
-export const cardTexts: Readonly<Record<Lang, CardTexts>> = { en, ko };
+export const cardTexts: Readonly<Record<Lang, typeof en>> = { en, ko };

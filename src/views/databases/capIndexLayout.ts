@@ -50,7 +50,7 @@ const LINES: readonly (readonly Place[])[] = [
 ];
 
 /** `isNarrow` puts the tree under the triangle. */
-export function layoutCapIndex(isNarrow: boolean, texts: CapIndexTexts) {
+export function layoutCapIndex(isNarrow: boolean, texts: typeof en) {
   const [dx, dy] = isNarrow ? [0, 236] : [320, 0];
   const places = [
     ...TRIANGLE.map(([id, x, y]) => ({ id, x, y })),
@@ -75,16 +75,7 @@ export function layoutCapIndex(isNarrow: boolean, texts: CapIndexTexts) {
   return { width: isNarrow ? 300 : 620, height: 220 + dy, marks: [...lines, ...nodes] };
 }
 
-interface CapIndexTexts {
-  readonly intro: string;
-  readonly caption: string;
-  readonly question: string;
-  readonly partitioned: string;
-  readonly healthy: string;
-  readonly nodeLabels: Readonly<Record<IndexNodeName, string>>;
-}
-
-const en: CapIndexTexts = {
+const en = {
   intro: 'Each corner opens the scenario that measures it.',
   caption: 'The CAP triangle and the PACELC tree',
   question: 'Network partition?',
@@ -105,7 +96,7 @@ const en: CapIndexTexts = {
   },
 };
 
-const ko: CapIndexTexts = {
+const ko: typeof en = {
   intro: '모서리를 누르면 그것을 재는 시나리오가 열려요.',
   caption: 'CAP 삼각형과 PACELC 트리',
   question: '네트워크 분할인가요?',

@@ -1,34 +1,11 @@
-import type { Lang } from '../../i18n/text';
-
 /**
  * Texts of the consistency cluster's inspector cards. Names of states, fields, statecharts and
  * settings are not translated.
  */
-export interface LaneInspectorTexts {
-  readonly configuration: string;
-  readonly nodes: string;
-  readonly clients: string;
-  readonly inProgress: string;
-  readonly belongsTo: string;
-  readonly operation: string;
-  readonly goToResponse: string;
-  readonly goToCall: string;
-  readonly noChart: string;
-  readonly requestGone: string;
-  readonly pauseToRead: string;
-  readonly term: (term: number) => string;
-  readonly side: (letter: string) => string;
-  readonly request: (chartId: string, node: string) => string;
-  readonly watcher: (node: string) => string;
-  readonly client: (node: string) => string;
-  readonly roamingClient: string;
-  readonly setClient: (node: string) => string;
-  readonly status: Readonly<Record<'running' | 'stopped' | 'paused', string>>;
-  readonly outcome: Readonly<Record<'open' | 'ok' | 'fail' | 'info', string>>;
-  readonly mark: Readonly<Record<'stale' | 'inversion' | 'phantom', string>>;
-}
 
-const en: LaneInspectorTexts = {
+import type { Lang } from '../../i18n/text';
+
+const en = {
   configuration: 'Configuration',
   nodes: 'Nodes',
   clients: 'Clients',
@@ -41,13 +18,13 @@ const en: LaneInspectorTexts = {
   requestGone:
     'No node is handling this request now. Go to an event between its call and its response.',
   pauseToRead: 'Pause to read its fields.',
-  term: (term) => `term ${term}`,
-  side: (letter) => `side ${letter}`,
-  request: (chartId, node) => `The ${chartId} that ${node} has for one request`,
-  watcher: (node) => `Monitor beside ${node}`,
-  client: (node) => `Register client beside ${node}`,
+  term: (term: number) => `term ${term}`,
+  side: (letter: string) => `side ${letter}`,
+  request: (chartId: string, node: string) => `The ${chartId} that ${node} has for one request`,
+  watcher: (node: string) => `Monitor beside ${node}`,
+  client: (node: string) => `Register client beside ${node}`,
   roamingClient: 'Register client that switches nodes',
-  setClient: (node) => `Set client beside ${node}`,
+  setClient: (node: string) => `Set client beside ${node}`,
   status: { running: 'running', stopped: 'stopped', paused: 'paused' },
   outcome: {
     open: 'no answer yet',
@@ -57,6 +34,8 @@ const en: LaneInspectorTexts = {
   },
   mark: { stale: 'stale', inversion: 'inversion', phantom: 'phantom' },
 };
+
+export type LaneInspectorTexts = typeof en;
 
 const ko: LaneInspectorTexts = {
   configuration: '구성',

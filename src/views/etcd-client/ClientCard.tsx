@@ -95,24 +95,18 @@ function RunningList({ running }: { running: readonly RunningView[] }) {
   );
 }
 
-interface ClientTexts {
-  readonly running: string;
-  readonly state: Readonly<Record<RunningView['state'], string>>;
-  /** Summary of the events that a watch has received. */
-  readonly eventsReceived: (watch: Pick<RunningView, 'heard' | 'revision'>) => string;
-}
-
-const en: ClientTexts = {
+const en = {
   running: 'Running',
   state: { opening: 'connecting', open: 'open', ended: 'ended' },
-  eventsReceived: ({ heard, revision }) =>
+  /** Summary of the events that a watch has received. */
+  eventsReceived: ({ heard, revision }: Pick<RunningView, 'heard' | 'revision'>) =>
     `${formatCount(heard, 'change')}, up to revision ${revision}`,
 };
 
-const ko: ClientTexts = {
+const ko: typeof en = {
   running: '실행 중',
   state: { opening: '연결 중', open: '열림', ended: '끝남' },
   eventsReceived: ({ heard, revision }) => `변경 ${heard}개, 리비전 ${revision}까지`,
 };
 
-export const clientTexts: Readonly<Record<Lang, ClientTexts>> = { en, ko };
+export const clientTexts: Readonly<Record<Lang, typeof en>> = { en, ko };

@@ -1,27 +1,8 @@
 /** English and Korean texts of the latency panel. */
 
 import type { Lang } from '../../i18n/text';
-import type {
-  CompletedRequest,
-  OperationOutcome,
-  SentRequest,
-} from '../../sim/clients/etcdctl/types';
+import type { CompletedRequest, SentRequest } from '../../sim/clients/etcdctl/types';
 import { formatFactDuration, formatRunTime } from '../../worker/lessons/narration';
-
-export interface LatencyTexts {
-  readonly title: string;
-  readonly none: string;
-  readonly outcomes: Readonly<Record<OperationOutcome, string>>;
-  readonly columns: readonly string[];
-  /** Note about the requests that a long table omits. */
-  readonly omittedRows: (count: number) => string;
-  readonly duration: (micros: number) => string;
-  readonly time: (micros: number) => string;
-  readonly median: (duration: string) => string;
-  /** `others` is the number of similar requests merged into the same mark. */
-  readonly completedRequest: (answer: CompletedRequest, others: number) => string;
-  readonly pendingRequest: (request: SentRequest, micros: number) => string;
-}
 
 /** Formats `1 ms`, `850 ms`, `5 s`. Durations of a second or more are shown in seconds. */
 function formatLatency(micros: number): string {
@@ -30,20 +11,27 @@ function formatLatency(micros: number): string {
     : `${Number((micros / 1_000_000).toFixed(2))}\u00a0s`;
 }
 
-const en: LatencyTexts = {
+const en = {
   title: 'Latency over time',
   none: 'No client has sent a request yet.',
   outcomes: { ok: 'answered', failed: 'failed', unknown: 'unknown', waiting: 'waiting' },
   columns: ['request', 'client', 'member', 'answered at', 'took', 'outcome'],
-  omittedRows: (count) => `${count} earlier ones are in the drawing.`,
+  /** Note about the requests that a long table omits. */
+  omittedRows: (count: number) => `${count} earlier ones are in the drawing.`,
   duration: formatLatency,
   time: formatRunTime,
-  median: (value) => `median ${value}`,
-  completedRequest: ({ client, label, member, at, sentAt, outcome }, others) =>
+  median: (value: string) => `median ${value}`,
+  /** `others` is the number of similar requests merged into the same mark. */
+  completedRequest: (
+    { client, label, member, at, sentAt, outcome }: CompletedRequest,
+    others: number,
+  ) =>
     `${client}: ${label} at ${member}, ${en.outcomes[outcome]} after ${formatLatency(at - sentAt)}, at ${formatRunTime(at)}${others === 0 ? '' : `, and ${others} more like it`}`,
-  pendingRequest: ({ client, label, member }, micros) =>
+  pendingRequest: ({ client, label, member }: SentRequest, micros: number) =>
     `${client}: ${label} at ${member}, waiting for ${formatLatency(micros)}`,
 };
+
+export type LatencyTexts = typeof en;
 
 const ko: LatencyTexts = {
   title: '시간에 따른 지연 시간',

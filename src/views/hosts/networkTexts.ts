@@ -1,63 +1,4 @@
 /** Texts of the network panel and of drawing a partition. Member lists are joined as `e1, e2`. */
-export interface NetworkTexts {
-  readonly empty: string;
-  readonly connected: string;
-  readonly cutAt: (time: string) => string;
-  readonly someCut: (cut: number, all: number) => string;
-  readonly lossRate: (share: string) => string;
-  readonly flapping: (names: readonly string[]) => string;
-  readonly partition: string;
-  readonly step: (number: number, entity: string) => string;
-  readonly cutWay: (from: string, to: string) => string;
-  readonly reconnectWay: (from: string, to: string) => string;
-  readonly cutHint: string;
-  readonly noSplit: string;
-  readonly sides: (groups: readonly (readonly string[])[]) => string;
-  readonly cutGroup: (group: readonly string[]) => string;
-  readonly oneWay: string;
-  readonly oneWayTitle: string;
-  readonly oneWayHint: (group: readonly string[]) => string;
-  readonly anotherCut: string;
-  readonly cancelCut: string;
-  readonly preset: Readonly<Record<PresetName, string>>;
-  readonly presetDescriptions: {
-    readonly clean: (delay: string) => string;
-    readonly lossy: (loss: string, late: string, isRaw: boolean) => string;
-    readonly twoCentres: (near: string, far: string, delay: string) => string;
-    readonly asymmetric: (target: string) => string;
-    readonly flapping: (target: string, out: string, every: string) => string;
-  };
-  readonly columns: readonly [string, string, string, string];
-  readonly all: string;
-  readonly directionCount: (links: number) => string;
-  readonly inside: (letter: string) => string;
-  readonly between: (from: string, to: string) => string;
-  readonly betweenAll: string;
-  readonly cutLabel: string;
-  readonly member: (name: string, side: string) => string;
-  readonly link: (
-    a: string,
-    b: string,
-    state: 'open' | 'oneWay' | 'cut',
-    description: string,
-  ) => string;
-  readonly canvas: string;
-  readonly canvasKeys: string;
-  readonly linkSummary: (a: string, b: string) => string;
-  readonly quality: Readonly<Record<'jitter' | 'loss' | 'duplicate', string>>;
-  readonly editor: {
-    readonly title: string;
-    readonly hint: string;
-    readonly columns: Readonly<Record<EditorColumn, string>>;
-    readonly apply: string;
-    readonly close: string;
-    readonly unchanged: string;
-    readonly all: string;
-    readonly allHint: string;
-    readonly field: (column: string, row: string) => string;
-    readonly errors: Readonly<Record<FieldErrorKind, (fieldName: string) => string>>;
-  };
-}
 
 export type PresetName = 'clean' | 'lossy' | 'twoCentres' | 'asymmetric' | 'flapping';
 export type EditorColumn =
@@ -75,26 +16,26 @@ export type FieldErrorKind = 'number' | 'percent' | 'order' | 'pair';
 
 const joinNames = (names: readonly string[]) => names.join(', ');
 
-const en: NetworkTexts = {
+const en = {
   empty: 'There is no network in this run.',
   connected: 'All members reach each other',
-  cutAt: (time) => `Partitioned at ${time}`,
-  someCut: (cut, all) => `${cut} of ${all} directions cut`,
-  lossRate: (share) => `${share} of messages are lost`,
-  flapping: (names) =>
+  cutAt: (time: string) => `Partitioned at ${time}`,
+  someCut: (cut: number, all: number) => `${cut} of ${all} directions cut`,
+  lossRate: (share: string) => `${share} of messages are lost`,
+  flapping: (names: readonly string[]) =>
     names.length === 1 ? `${joinNames(names)} is flapping` : `${joinNames(names)} are flapping`,
   partition: 'partition',
-  step: (number, entity) => `step ${number}, ${entity}`,
-  cutWay: (from, to) => `Cut ${from} to ${to}`,
-  reconnectWay: (from, to) => `Reconnect ${from} to ${to}`,
+  step: (number: number, entity: string) => `step ${number}, ${entity}`,
+  cutWay: (from: string, to: string) => `Cut ${from} to ${to}`,
+  reconnectWay: (from: string, to: string) => `Reconnect ${from} to ${to}`,
   cutHint: 'Draw a line, or select members',
   noSplit: 'That separates no members. Leave some on each side.',
-  sides: (groups) => groups.map(joinNames).join(' | '),
-  cutGroup: (group) => `Cut off ${joinNames(group)}`,
+  sides: (groups: readonly (readonly string[])[]) => groups.map(joinNames).join(' | '),
+  cutGroup: (group: readonly string[]) => `Cut off ${joinNames(group)}`,
   oneWay: 'One way',
   oneWayTitle:
     'Drops only what the group sends; it still receives messages. Holding Alt while drawing does the same.',
-  oneWayHint: (group) => `messages from ${joinNames(group)} are dropped`,
+  oneWayHint: (group: readonly string[]) => `messages from ${joinNames(group)} are dropped`,
   anotherCut: 'Cut again',
   cancelCut: 'Cancel',
   preset: {
@@ -105,27 +46,29 @@ const en: NetworkTexts = {
     flapping: 'Flapping',
   },
   presetDescriptions: {
-    clean: (delay) => `${delay}, nothing is lost`,
-    lossy: (loss, late, isRaw) =>
+    clean: (delay: string) => `${delay}, nothing is lost`,
+    lossy: (loss: string, late: string, isRaw: boolean) =>
       `${loss} lost${isRaw ? '' : ' and sent again'}, up to ${late} late${isRaw ? ', out of order' : ''}`,
-    twoCentres: (near, far, delay) => `${near} | ${far}, ${delay} apart`,
-    asymmetric: (target) => `messages from ${target} are dropped, but it still receives`,
-    flapping: (target, out, every) => `${target} is out for ${out} of every ${every}`,
+    twoCentres: (near: string, far: string, delay: string) => `${near} | ${far}, ${delay} apart`,
+    asymmetric: (target: string) => `messages from ${target} are dropped, but it still receives`,
+    flapping: (target: string, out: string, every: string) =>
+      `${target} is out for ${out} of every ${every}`,
   },
-  columns: ['links', 'delay', 'sent', 'dropped'],
+  columns: ['links', 'delay', 'sent', 'dropped'] as readonly [string, string, string, string],
   all: 'all',
-  directionCount: (links) => (links === 1 ? '1 direction' : `${links} directions`),
-  inside: (letter) => `inside ${letter}`,
-  between: (from, to) => `${from} to ${to}`,
+  directionCount: (links: number) => (links === 1 ? '1 direction' : `${links} directions`),
+  inside: (letter: string) => `inside ${letter}`,
+  between: (from: string, to: string) => `${from} to ${to}`,
   betweenAll: 'between sides',
   cutLabel: 'cut',
-  member: (name, side) => (side === '' ? `member ${name}` : `member ${name}, side ${side}`),
-  link: (a, b, state, description) =>
+  member: (name: string, side: string) =>
+    side === '' ? `member ${name}` : `member ${name}, side ${side}`,
+  link: (a: string, b: string, state: 'open' | 'oneWay' | 'cut', description: string) =>
     `link ${a} to ${b}, ${{ open: description, oneWay: `one way cut, ${description}`, cut: 'cut' }[state]}`,
   canvas: 'Members and their links',
   canvasKeys:
     'Arrows move. In cut mode Space takes a member into the group, Enter cuts, Escape leaves.',
-  linkSummary: (a, b) => `Link between ${a} and ${b}`,
+  linkSummary: (a: string, b: string) => `Link between ${a} and ${b}`,
   quality: { jitter: 'jitter', loss: 'loss', duplicate: 'duplicates' },
   editor: {
     title: 'Individual links',
@@ -146,16 +89,18 @@ const en: NetworkTexts = {
     unchanged: 'Nothing has changed yet. Enter a value, then apply.',
     all: 'all links',
     allHint: 'These values apply to every link and replace per-link settings.',
-    field: (column, row) => `${column}, ${row}`,
+    field: (column: string, row: string) => `${column}, ${row}`,
     errors: {
-      number: (fieldName) => `${fieldName}: write milliseconds from 0 to 600000.`,
-      percent: (fieldName) => `${fieldName}: write a percentage from 0 to 100.`,
-      order: (fieldName) =>
+      number: (fieldName: string) => `${fieldName}: write milliseconds from 0 to 600000.`,
+      percent: (fieldName: string) => `${fieldName}: write a percentage from 0 to 100.`,
+      order: (fieldName: string) =>
         `${fieldName}: write a number that is not above the one in the next field.`,
-      pair: (fieldName) => `${fieldName}: write both ends of the delay, or neither.`,
+      pair: (fieldName: string) => `${fieldName}: write both ends of the delay, or neither.`,
     },
   },
 };
+
+export type NetworkTexts = typeof en;
 
 const ko: NetworkTexts = {
   empty: '이 실행에는 네트워크가 없어요.',

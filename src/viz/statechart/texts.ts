@@ -2,44 +2,23 @@
  * UI texts for the statechart. Names of states, events and guards come from the statechart and are
  * not translated.
  */
-export interface ChartTexts {
-  readonly chart: (chartId: string) => string;
-  readonly anyState: string;
-  readonly active: string;
-  readonly initial: string;
-  readonly transition: (source: string, event: string, target: string) => string;
-  readonly guard: (name: string, holds: boolean) => string;
-  readonly guardResult: (name: string, holds: boolean) => string;
-  readonly enabled: string;
-  readonly disabled: string;
-  readonly takenLast: string;
-  readonly takenAt: (time: string) => string;
-  readonly fire: (event: string) => string;
-  readonly showAll: string;
-  readonly showRelevant: string;
-  /** Why an enabled transition cannot be fired. */
-  readonly notFireable: Readonly<Record<'message' | 'clock' | 'start' | 'work', string>>;
-  readonly notEnabled: string;
-  readonly noTransitionYet: string;
-  readonly layoutFailed: string;
-  readonly retry: string;
-}
 
-const en: ChartTexts = {
-  chart: (chartId) => `Statechart of the machine ${chartId}`,
+const en = {
+  chart: (chartId: string) => `Statechart of the machine ${chartId}`,
   anyState: 'any state',
   active: 'active',
   initial: 'initial',
-  transition: (source, event, target) => `${source}, ${event} to ${target}`,
-  guard: (name, holds) => `guard ${name} ${holds ? 'holds' : 'rejects'}`,
-  guardResult: (name, holds) => `guard ${name} ${holds ? '✓' : 'rejects ✕'}`,
+  transition: (source: string, event: string, target: string) => `${source}, ${event} to ${target}`,
+  guard: (name: string, holds: boolean) => `guard ${name} ${holds ? 'holds' : 'rejects'}`,
+  guardResult: (name: string, holds: boolean) => `guard ${name} ${holds ? '✓' : 'rejects ✕'}`,
   enabled: 'enabled',
   disabled: 'not enabled',
   takenLast: 'taken last',
-  takenAt: (time) => `taken at ${time}:`,
-  fire: (event) => `Fire ${event}`,
+  takenAt: (time: string) => `taken at ${time}:`,
+  fire: (event: string) => `Fire ${event}`,
   showAll: 'Whole machine',
   showRelevant: 'Only what matters now',
+  /** Why an enabled transition cannot be fired. */
   notFireable: {
     message: 'triggered only by a message',
     work: 'triggered only internally',
@@ -51,6 +30,8 @@ const en: ChartTexts = {
   layoutFailed: 'The chart could not be drawn.',
   retry: 'Try again',
 };
+
+export type ChartTexts = typeof en;
 
 const ko: ChartTexts = {
   chart: (chartId) => `${chartId} 상태도`,

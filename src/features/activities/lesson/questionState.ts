@@ -89,39 +89,16 @@ function playToReveal(store: Store, session: Session, index: number): void {
   session.playTo(reveal > instant.at ? Math.min(next, reveal) : next);
 }
 
-interface QuestionTexts {
-  readonly predict: string;
-  readonly waitingForAnswer: string;
-  readonly skip: string;
-  readonly submit: string;
-  readonly pickHint: string;
-  readonly picked: (name: string) => string;
-  readonly orderHint: string;
-  readonly moveEarlier: (text: string) => string;
-  readonly moveLater: (text: string) => string;
-  readonly number: string;
-  readonly notANumber: string;
-  readonly yourGuess: string;
-  readonly guessPending: string;
-  readonly computing: string;
-  readonly right: string;
-  readonly wrong: string;
-  readonly actualAnswer: string;
-  readonly skipped: string;
-  readonly tryAnotherSeed: string;
-  readonly askAgain: string;
-}
-
-const en: QuestionTexts = {
+const en = {
   predict: 'Predict',
   waitingForAnswer: 'The run waits for your answer.',
   skip: 'Skip',
   submit: 'Submit my guess',
   pickHint: 'Choose it in the picture or here.',
-  picked: (name) => `You picked ${name}.`,
+  picked: (name: string) => `You picked ${name}.`,
   orderHint: 'Put these in the order that you expect.',
-  moveEarlier: (text) => `Move earlier: ${text}`,
-  moveLater: (text) => `Move later: ${text}`,
+  moveEarlier: (text: string) => `Move earlier: ${text}`,
+  moveLater: (text: string) => `Move later: ${text}`,
   number: 'Your number',
   notANumber: 'Write a number, such as 12 or 1.5.',
   yourGuess: 'You predicted',
@@ -135,7 +112,7 @@ const en: QuestionTexts = {
   askAgain: 'Ask me again',
 };
 
-const ko: QuestionTexts = {
+const ko: typeof en = {
   predict: '예측',
   waitingForAnswer: '답을 기다리고 있어요.',
   skip: '건너뛰기',
@@ -158,4 +135,4 @@ const ko: QuestionTexts = {
   askAgain: '다시 물어보기',
 };
 
-export const questionTexts: Readonly<Record<Lang, QuestionTexts>> = { en, ko };
+export const questionTexts: Readonly<Record<Lang, typeof en>> = { en, ko };

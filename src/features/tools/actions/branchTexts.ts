@@ -9,49 +9,29 @@ import { canonicalJson, isSameJson } from '../../../sim/base/kernel/json';
 import type { Branch, BranchEdit } from '../../../store/branches';
 import type { State } from '../../../store/store';
 
-interface BranchTexts {
-  readonly branches: string;
-  readonly branch: string;
-  readonly original: string;
-  readonly yourRun: string;
-  readonly replayedRun: string;
-  readonly youChanged: (actions: string) => string;
-  readonly skippedActions: (actions: string) => string;
-  readonly back: string;
-  readonly nameLabel: (name: string) => string;
-  readonly drop: string;
-  readonly dropTitle: (name: string) => string;
-  readonly undo: (description: string) => string;
-  readonly redo: (description: string) => string;
-  readonly dropped: (title: string) => string;
-  readonly renamed: (name: string, label: string) => string;
-  readonly compareWith: (name: string) => string;
-  readonly evicted: (name: string) => string;
-}
-
-const en: BranchTexts = {
+const en = {
   branches: 'Branches',
   branch: 'Branch',
   original: 'original run',
   yourRun: 'Your run',
   replayedRun: 'Replay',
-  youChanged: (actions) => `You changed the run: ${actions}.`,
-  skippedActions: (actions) => `No longer scheduled: ${actions}.`,
+  youChanged: (actions: string) => `You changed the run: ${actions}.`,
+  skippedActions: (actions: string) => `No longer scheduled: ${actions}.`,
   back: 'Back to the original',
-  nameLabel: (name) => `Name of branch ${name}`,
+  nameLabel: (name: string) => `Name of branch ${name}`,
   drop: 'Delete branch',
-  dropTitle: (name) => `Delete branch ${name}; you can undo this`,
-  undo: (description) => `Undo: ${description}`,
-  redo: (description) => `Redo: ${description}`,
-  dropped: (title) => `delete ${title}`,
-  renamed: (name, label) =>
+  dropTitle: (name: string) => `Delete branch ${name}; you can undo this`,
+  undo: (description: string) => `Undo: ${description}`,
+  redo: (description: string) => `Redo: ${description}`,
+  dropped: (title: string) => `delete ${title}`,
+  renamed: (name: string, label: string) =>
     label === '' ? `remove the name of ${name}` : `name ${name} “${label}”`,
-  compareWith: (name) => `Compare with branch ${name}`,
-  evicted: (name) =>
+  compareWith: (name: string) => `Compare with branch ${name}`,
+  evicted: (name: string) =>
     `There can be four branches, so the oldest, ${name}, was deleted. Undo restores it.`,
 };
 
-const ko: BranchTexts = {
+const ko: typeof en = {
   branches: '분기',
   branch: '분기',
   original: '원래 실행',
@@ -72,7 +52,7 @@ const ko: BranchTexts = {
     `분기는 4개까지라서 가장 오래된 ${name} 분기를 삭제했어요. 실행 취소로 되살릴 수 있어요.`,
 };
 
-export const branchTexts: Readonly<Record<Lang, BranchTexts>> = { en, ko };
+export const branchTexts: Readonly<Record<Lang, typeof en>> = { en, ko };
 
 type ChallengeButtons = NonNullable<Scenario['summary']>['actions'] | undefined;
 

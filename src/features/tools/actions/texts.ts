@@ -3,32 +3,8 @@
 import { RULE_TEXTS } from '../../../i18n/ruleTexts';
 import type { Lang } from '../../../i18n/text';
 import type { RuleName } from '../../../sim/control-plane/etcd/types';
-import type { Consistency } from '../../../sim/kube/etcd-api/messages';
-import type { ActionObstacle } from '../../../store/actionSelectors';
 
-interface ActionTexts {
-  readonly chooseTarget: string;
-  readonly obstacle: Readonly<Record<Exclude<ActionObstacle, 'none'>, string>>;
-  readonly write: string;
-  readonly read: string;
-  readonly rules: string;
-  readonly key: string;
-  readonly value: string;
-  readonly atMember: string;
-  readonly leader: string;
-  readonly kind: string;
-  readonly kinds: Readonly<Record<Consistency, string>>;
-  readonly leaseReadHint: string;
-  readonly sendWrite: string;
-  readonly sendRead: string;
-  readonly keyRequired: string;
-  readonly keyTooLong: string;
-  readonly timeoutNote: string;
-  readonly rulesHint: string;
-  readonly rule: Readonly<Record<RuleName, string>>;
-}
-
-const en: ActionTexts = {
+const en = {
   chooseTarget: 'Target',
   obstacle: {
     end: 'The run ends here, so an action would have no effect. Go back, then act.',
@@ -58,10 +34,10 @@ const en: ActionTexts = {
   timeoutNote: 'The request times out after 5 s.',
   rulesHint:
     'A change applies to all members. Raft needs the first three rules: turn one off and see what breaks.',
-  rule: RULE_TEXTS.en,
+  rule: RULE_TEXTS.en as Readonly<Record<RuleName, string>>,
 };
 
-const ko: ActionTexts = {
+const ko: typeof en = {
   chooseTarget: '대상',
   obstacle: {
     end: '실행이 여기서 끝나서 동작의 결과를 볼 수 없어요. 뒤로 간 다음에 해 보세요.',
@@ -93,4 +69,4 @@ const ko: ActionTexts = {
   rule: RULE_TEXTS.ko,
 };
 
-export const actionTexts: Readonly<Record<Lang, ActionTexts>> = { en, ko };
+export const actionTexts: Readonly<Record<Lang, typeof en>> = { en, ko };

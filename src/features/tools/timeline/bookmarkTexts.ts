@@ -3,46 +3,14 @@
 import type { Lang } from '../../../i18n/text';
 import type { BreakSpec } from '../../../player/breakpoints';
 
-type BuiltInBreakKind = Exclude<BreakSpec['kind'], 'state'>;
-
-interface BookmarkTexts {
-  readonly title: string;
-  readonly close: string;
-  readonly search: string;
-  readonly searchHint: string;
-  readonly noMatches: string;
-  readonly count: (count: number) => string;
-  readonly position: (index: number, count: number) => string;
-  readonly previousMatch: string;
-  readonly nextMatch: string;
-  readonly pauseWhen: string;
-  readonly kinds: Readonly<Record<BuiltInBreakKind, string>>;
-  readonly state: (entity: string, state: string) => string;
-  readonly hitCount: (count: number, isAll: boolean) => string;
-  readonly next: string;
-  readonly nextHitLabel: (name: string) => string;
-  readonly stateBreakpoint: string;
-  readonly entity: string;
-  readonly becomes: string;
-  readonly add: string;
-  readonly bookmarks: string;
-  readonly noBookmarks: string;
-  readonly addBookmark: string;
-  readonly remove: (time: string) => string;
-  readonly goTo: (time: string) => string;
-  readonly label: (time: string) => string;
-  readonly labelHint: string;
-  readonly hiddenByQuestion: (count: number) => string;
-}
-
-const en: BookmarkTexts = {
+const en = {
   title: 'Bookmarks, conditions and search',
   close: 'Close',
   search: 'Search events',
   searchHint: 'commit e3',
   noMatches: 'No event matches.',
-  count: (count) => (count === 1 ? '1 event' : `${count} events`),
-  position: (index, count) => `${index} of ${count}`,
+  count: (count: number) => (count === 1 ? '1 event' : `${count} events`),
+  position: (index: number, count: number) => `${index} of ${count}`,
   previousMatch: 'Previous event found',
   nextMatch: 'Next event found',
   pauseWhen: 'Pause when',
@@ -52,10 +20,11 @@ const en: BookmarkTexts = {
     failed: 'a request fails',
     invariant: 'an invariant breaks',
   },
-  state: (entity, state) => `${entity} becomes ${state}`,
-  hitCount: (count, isAll) => `${count === 0 ? 'never' : `${count}×`}${isAll ? '' : ' so far'}`,
+  state: (entity: string, state: string) => `${entity} becomes ${state}`,
+  hitCount: (count: number, isAll: boolean) =>
+    `${count === 0 ? 'never' : `${count}×`}${isAll ? '' : ' so far'}`,
   next: 'Next',
-  nextHitLabel: (name) => `Go to the next time ${name}`,
+  nextHitLabel: (name: string) => `Go to the next time ${name}`,
   stateBreakpoint: 'A member changes state',
   entity: 'Member',
   becomes: 'becomes',
@@ -63,17 +32,17 @@ const en: BookmarkTexts = {
   bookmarks: 'Bookmarks',
   noBookmarks: 'No bookmarks yet. Press B to add one.',
   addBookmark: 'Bookmark this moment',
-  remove: (time) => `Remove the bookmark at ${time}`,
-  goTo: (time) => `Go to ${time}`,
-  label: (time) => `Name of the bookmark at ${time}`,
+  remove: (time: string) => `Remove the bookmark at ${time}`,
+  goTo: (time: string) => `Go to ${time}`,
+  label: (time: string) => `Name of the bookmark at ${time}`,
   labelHint: 'name it',
-  hiddenByQuestion: (count) =>
+  hiddenByQuestion: (count: number) =>
     count === 1
       ? '1 more comes after the unanswered question.'
       : `${count} more come after the unanswered question.`,
 };
 
-const ko: BookmarkTexts = {
+const ko: typeof en = {
   title: '책갈피, 멈출 조건, 검색',
   close: '닫기',
   search: '이벤트 검색',
@@ -108,7 +77,7 @@ const ko: BookmarkTexts = {
   hiddenByQuestion: (count) => `아직 답하지 않은 질문 뒤에 ${count}개가 더 있어요.`,
 };
 
-export const bookmarkTexts: Readonly<Record<Lang, BookmarkTexts>> = { en, ko };
+export const bookmarkTexts: Readonly<Record<Lang, typeof en>> = { en, ko };
 
 export function describeBreakpoint(spec: BreakSpec, lang: Lang): string {
   const labels = bookmarkTexts[lang];
