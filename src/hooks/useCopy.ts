@@ -7,10 +7,17 @@ type CopyText = string | Promise<string | null>;
 /**
  * Copies text to the clipboard and briefly reports the result. Reports a failure where there is no
  * clipboard API (plain HTTP, old browsers). Safari allows a write only during the click, so pass a
- * promise instead of awaiting the text.
+ * promise instead of awaiting the text. `hasFailed` lasts until a copy succeeds, so that the text can
+ * be shown for copying by hand.
  */
-export function useCopy(): readonly [CopyState, (text: CopyText) => void] {
+export function useCopy(): readonly [
+  state: CopyState,
+  copy: (text: CopyText) => void,
+  hasFailed: boolean,
+] {
   const [state, setState] = useState<CopyState>('idle');
+  const [hasFailed, setFailed] = useState(false);
+  if (state !== 'idle' && hasFailed !== (state === 'failed')) setFailed(!hasFailed);
   useEffect(() => {
     if (state === 'idle') return;
     const timer = setTimeout(() => setState('idle'), 2400);
@@ -22,7 +29,7 @@ export function useCopy(): readonly [CopyState, (text: CopyText) => void] {
       () => setState('failed'),
     );
   }
-  return [state, copy];
+  return [state, copy, hasFailed];
 }
 
 /** Returns whether there was a text to write. */

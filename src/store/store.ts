@@ -3,7 +3,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { CommandSearch } from '../explain/why/types';
 import type { UserAction } from '../scenario/format/types';
-import type { CausalChainView, TimelineView } from '../sim/kube/contract/contract';
+import type { CausalChainView } from '../sim/kube/contract/contract';
 import type { Activity, ActivityExit, VoteCounts } from './activity';
 import type { AppLocation } from './appLocation';
 import { type Branches, getCurrentBranch, INITIAL_BRANCHES } from './branches';

@@ -5,6 +5,7 @@
 
 import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
 import type { Action } from '../../actions/registry';
+import { Select } from '../../components/Select';
 import { TableHead } from '../../components/TableHead';
 import { useIsPaused } from '../../hooks/queryHooks';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -311,11 +312,7 @@ export function AuditLog({ server: { id, name: target, machine } }: Props) {
         <label className="setting">
           {texts.level}
           {/* The select has no other options. */}
-          <select value={level} onChange={(event) => setLevel(event.target.value as typeof level)}>
-            {AUDIT_LEVELS.map((option) => (
-              <option key={option}>{option}</option>
-            ))}
-          </select>
+          <Select value={level} options={AUDIT_LEVELS} onChange={setLevel} />
         </label>
       </ActionForm>
     </CollapsibleSection>

@@ -2,6 +2,8 @@
 
 import './path.css';
 import { useMemo, useState } from 'react';
+import { Checkbox } from '../../components/Checkbox';
+import { Select } from '../../components/Select';
 import { usePanelQuery } from '../../hooks/queryHooks';
 import { useIsCompared, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useSize } from '../../hooks/useSize';
@@ -104,14 +106,9 @@ export function PathPanel({ part, size, variant, opensWhole }: PathPanelProps) {
       {view && (
         <header>
           <ChartChoice part={part} view={view} choose={choose} />
-          <label>
-            <input
-              type="checkbox"
-              checked={drawing?.detail !== 'whole'}
-              onChange={({ target }) => setPathOnly(target.checked)}
-            />
+          <Checkbox checked={drawing?.detail !== 'whole'} onChange={setPathOnly}>
             {texts.pathOnly}
-          </label>
+          </Checkbox>
           <span className="chart-path-legend">{texts.legend.join('\u2003')}</span>
           <div className="chart-path-steps">
             <output>{describePass(view, lang)}</output>
@@ -148,32 +145,23 @@ export function ChartChoice(props: {
   const texts = pathTexts[lang];
   return (
     <>
-      <select
+      <Select
         aria-label={part === 'scheduler' ? texts.chart : texts.controller}
         value={view.chart}
-        onChange={({ target }) =>
-          choose({ chart: target.value, key: part === 'scheduler' ? view.key : '' })
-        }
-      >
-        {view.charts.map((chart) => (
-          <option key={chart} value={chart}>
-            {getChartName(chart, lang)}
-          </option>
-        ))}
-      </select>
-      <select
+        options={view.charts.map((chart) => [chart, getChartName(chart, lang)])}
+        onChange={(chart) => choose({ chart, key: part === 'scheduler' ? view.key : '' })}
+      />
+      <Select
         aria-label={part === 'scheduler' ? texts.pod : texts.object}
         value={view.key}
         disabled={view.keys.length === 0}
-        onChange={({ target }) => choose({ chart: view.chart, key: target.value })}
-      >
-        {view.keys.length === 0 && <option value="">{texts.none}</option>}
-        {view.keys.map((key) => (
-          <option key={key} value={key}>
-            {key === '*' ? texts.periodic : key}
-          </option>
-        ))}
-      </select>
+        options={
+          view.keys.length === 0
+            ? [['', texts.none]]
+            : view.keys.map((key) => (key === '*' ? [key, texts.periodic] : key))
+        }
+        onChange={(key) => choose({ chart: view.chart, key })}
+      />
     </>
   );
 }

@@ -1,3 +1,4 @@
+import { TableHead } from '../../components/TableHead';
 import { useKubeObject } from '../../hooks/queryHooks';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { ControllerView } from '../../sim/kube/controller-runtime/types';
@@ -43,13 +44,7 @@ export function ManagerCard(props: {
             <section>
               <h3 id="queues">{labels.queues}</h3>
               <table className="small" aria-labelledby="queues">
-                <thead>
-                  <tr>
-                    <th scope="col">{labels.controller}</th>
-                    <th scope="col">{labels.waiting}</th>
-                    <th scope="col">{labels.delayed}</th>
-                  </tr>
-                </thead>
+                <TableHead columns={[labels.controller, labels.waiting, labels.delayed]} />
                 <tbody>
                   {controllers.map((controller) => (
                     <tr key={controller.name}>
@@ -69,13 +64,7 @@ export function ManagerCard(props: {
             <section>
               <h3 id="caches">{labels.caches}</h3>
               <table className="small" aria-labelledby="caches">
-                <thead>
-                  <tr>
-                    <th scope="col">{labels.cache}</th>
-                    <th scope="col">{labels.objects}</th>
-                    <th scope="col">{labels.lastUpdate}</th>
-                  </tr>
-                </thead>
+                <TableHead columns={[labels.cache, labels.objects, labels.lastUpdate]} />
                 <tbody>
                   {caches.map(({ name, objects, heardAt }) => (
                     <tr key={name}>

@@ -3,6 +3,7 @@
 import '../../viz/sheetFigure.css';
 import './workloadHistory.css';
 import { useEffect, useState } from 'react';
+import { Select } from '../../components/Select';
 import { usePanelQuery } from '../../hooks/queryHooks';
 import { useIsCompared, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { PanelProps } from '../../hooks/viewProps';
@@ -62,18 +63,16 @@ export default function WorkloadPanel({ instant, size, variant }: PanelProps) {
   const { shortfall, selectableWorkloads, calculations, scaling } = history;
   const currentId = chosenId || shortfall.id;
   const chooser = (
-    <select
+    <Select
       translate="no"
       aria-label={labels.workload}
       value={currentId}
-      onChange={({ target }) => handleSelect(target.value)}
-    >
-      {[...new Set([...selectableWorkloads, currentId])].map((id) => (
-        <option key={id} value={id}>
-          {id.replace('/default/', '/')}
-        </option>
-      ))}
-    </select>
+      options={[...new Set([...selectableWorkloads, currentId])].map((id) => [
+        id,
+        id.replace('/default/', '/'),
+      ])}
+      onChange={handleSelect}
+    />
   );
   if (instant.objects.get(currentId) === undefined)
     return (

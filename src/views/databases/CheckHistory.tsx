@@ -1,6 +1,7 @@
 /** Form that checks an uploaded history file for linearizability. */
 
 import { readTextFile } from '../../components/askForEncoding';
+import { Select } from '../../components/Select';
 import './checkHistory.css';
 import { type DragEvent, useEffect, useId, useRef, useState } from 'react';
 import { type CheckedHistory, getMaxStaleness } from '../../sim/databases/checker/checkHistory';
@@ -79,17 +80,12 @@ export default function CheckHistory({ check, lang }: { check: CheckFile; lang: 
         />
         <span className="hint-text">{texts.drop}</span>
         <label htmlFor={`${id}-budget`}>{texts.budget}</label>
-        <select
+        <Select
           id={`${id}-budget`}
           value={budget}
-          onChange={(event) => setBudget(Number(event.target.value))}
-        >
-          {SEARCH_BUDGETS.map((option) => (
-            <option key={option} value={option}>
-              {texts.configurations(formatCount(option))}
-            </option>
-          ))}
-        </select>
+          options={SEARCH_BUDGETS.map((size) => [size, texts.configurations(formatCount(size))])}
+          onChange={setBudget}
+        />
         {checkState?.state === 'running' ? (
           <button type="button" className="btn" onClick={stop}>
             {texts.stop}
@@ -422,155 +418,120 @@ function formatValue(value: RegisterValue | undefined): string {
   return value === null || value === undefined ? '∅' : String(value);
 }
 
-interface CheckTexts {
-  readonly intro: string;
-  readonly choose: string;
-  readonly drop: string;
-  readonly budget: string;
-  readonly configurations: (count: string) => string;
-  readonly stop: string;
-  readonly checkAgain: string;
-  readonly running: (name: string, judged: number, count: number | null) => string;
-  readonly stopped: (judged: number, count: number | null) => string;
-  readonly refused: (name: string, problems: number) => string;
-  readonly tooLarge: (name: string) => string;
-  readonly failed: (name: string, message: string) => string;
-  readonly empty: string;
-  readonly counts: (operations: string, clients: string, keys: string) => string;
-  readonly verdict: Readonly<Record<'yes' | 'no' | 'unknown', string>>;
-  readonly labels: Readonly<
-    Record<'stale' | 'inversion' | 'phantom' | 'readYourWrites' | 'monotonicReads', string>
-  >;
-  readonly noLabels: string;
-  readonly noAnomalies: string;
-  readonly staleness: (versions: string, time: string, unit: 'ms' | 'entries' | 'file') => string;
-  readonly initialAssumed: (value: string) => string;
-  readonly nilIsAbsent: string;
-  readonly key: (key: string) => string;
-  readonly zoneTest: string;
-  readonly search: (configurations: string) => string;
-  readonly legalOrder: (length: string) => string;
-  readonly unwrittenValue: (op: string) => string;
-  readonly readBeforeWrite: (read: string, write: string) => string;
-  readonly orderCycle: (first: string, second: string) => string;
-  readonly endedBeforeCall: (ends: string, called: string) => string;
-  readonly initialValue: string;
-  readonly searchStuck: (length: string, holds: string, op: string) => string;
-  readonly budgetExhausted: (length: string, op: string) => string;
-  readonly contradiction: (read: string, against: string) => string;
-  readonly operation: (id: number, description: string, times: string) => string;
-}
-
-export const checkTexts: Readonly<Record<Lang, CheckTexts>> = {
-  en: {
-    intro:
-      'A recorded history as JSON, such as one saved from Share → Files: operations with client, key, f, value, call, ret and outcome. A Jepsen history.edn of registers works too.',
-    choose: 'Choose a file',
-    drop: 'or drop it here',
-    budget: 'Budget for each key',
-    configurations: (count) => `${count} configurations`,
-    stop: 'Stop',
-    checkAgain: 'Check again',
-    running: (name, judged, count) =>
-      count === null ? `Reading ${name}…` : `${name}: ${judged} of ${count} checked…`,
-    stopped: (judged, count) =>
-      count === null
-        ? 'Stopped before the file was read.'
-        : `Stopped: ${judged} of ${count} were checked.`,
-    refused: (name, problems) =>
-      `${name} cannot be checked: ${problems === 1 ? 'one problem' : `${problems} problems`}.`,
-    tooLarge: (name) =>
-      `${name} is larger than ${formatMegabytes(MAX_HISTORY_BYTES)}. Split it by key, since each key is checked on its own.`,
-    failed: (name, message) =>
-      `${name} could not be checked: ${message}. Try a smaller budget, or orrery check.`,
-    empty: 'The file holds no history.',
-    counts: (operations, clients, keys) =>
-      `${operations} operations, ${clients} clients, ${keys} keys`,
-    verdict: { yes: 'linearizable', no: 'not linearizable', unknown: 'unknown: budget used up' },
-    labels: {
-      stale: 'stale',
-      inversion: 'older than an earlier read',
-      phantom: 'of a value never written',
-      readYourWrites: 'that missed their own write',
-      monotonicReads: 'that went back in time',
-    },
-    noLabels: 'Reads are not labeled: there is a cas, or a value is written twice.',
-    noAnomalies: 'No read is stale, inverted or a phantom.',
-    staleness: (versions, time, unit) =>
-      `At most ${versions} versions behind; stale for at most ${time}${{ ms: ' ms', entries: ' history entries', file: ', in the file’s unit' }[unit]}.`,
-    initialAssumed: (value) =>
-      `Registers are assumed to start at ${value}, because that value is read before it is written.`,
-    nilIsAbsent:
-      'A read of nil means here that the register is empty. Knossos accepts such a read in any state.',
-    key: (key) => `key ${key}`,
-    zoneTest: 'zone test',
-    search: (configurations) => `search, ${configurations} configurations`,
-    legalOrder: (length) => `one legal order of ${length} operations`,
-    unwrittenValue: (op) => `${op} returned a value that was never written.`,
-    readBeforeWrite: (read, write) => `${read} finished before ${write} was called.`,
-    orderCycle: (first, second) =>
-      `Values ${first} and ${second} would each have to come before the other:`,
-    endedBeforeCall: (ends, called) => `${ends} finished before ${called} was called`,
-    initialValue: 'the initial value',
-    searchStuck: (length, holds, op) =>
-      `The longest order has ${length} operations; the register then holds ${holds}, and ${op} cannot be placed.`,
-    budgetExhausted: (length, op) =>
-      `The longest order so far has ${length} operations; ${op} was not placed yet. A larger budget may decide it.`,
-    contradiction: (read, against) => `${read} contradicts ${against}`,
-    operation: (id, description, times) => `${description} (operation ${id}, ${times})`,
+const en = {
+  intro:
+    'A recorded history as JSON, such as one saved from Share → Files: operations with client, key, f, value, call, ret and outcome. A Jepsen history.edn of registers works too.',
+  choose: 'Choose a file',
+  drop: 'or drop it here',
+  budget: 'Budget for each key',
+  configurations: (count: string) => `${count} configurations`,
+  stop: 'Stop',
+  checkAgain: 'Check again',
+  running: (name: string, judged: number, count: number | null) =>
+    count === null ? `Reading ${name}…` : `${name}: ${judged} of ${count} checked…`,
+  stopped: (judged: number, count: number | null) =>
+    count === null
+      ? 'Stopped before the file was read.'
+      : `Stopped: ${judged} of ${count} were checked.`,
+  refused: (name: string, problems: number) =>
+    `${name} cannot be checked: ${problems === 1 ? 'one problem' : `${problems} problems`}.`,
+  tooLarge: (name: string) =>
+    `${name} is larger than ${formatMegabytes(MAX_HISTORY_BYTES)}. Split it by key, since each key is checked on its own.`,
+  failed: (name: string, message: string) =>
+    `${name} could not be checked: ${message}. Try a smaller budget, or orrery check.`,
+  empty: 'The file holds no history.',
+  counts: (operations: string, clients: string, keys: string) =>
+    `${operations} operations, ${clients} clients, ${keys} keys`,
+  verdict: { yes: 'linearizable', no: 'not linearizable', unknown: 'unknown: budget used up' },
+  labels: {
+    stale: 'stale',
+    inversion: 'older than an earlier read',
+    phantom: 'of a value never written',
+    readYourWrites: 'that missed their own write',
+    monotonicReads: 'that went back in time',
   },
-  ko: {
-    intro:
-      '위 저장소에서 저장한 것 같은 JSON 기록이에요. 연산마다 client, key, f, value, call, ret, outcome이 있어야 해요. 레지스터를 기록한 Jepsen의 history.edn도 읽어요.',
-    choose: '파일 고르기',
-    drop: '또는 여기에 끌어다 놓기',
-    budget: '키마다 예산',
-    configurations: (count) => `구성 ${count}개`,
-    stop: '멈추기',
-    checkAgain: '다시 검사',
-    running: (name, judged, count) =>
-      count === null ? `${name} 읽는 중…` : `${name}: ${count}개 중 ${judged}개 판정…`,
-    stopped: (judged, count) =>
-      count === null
-        ? '파일을 읽기 전에 멈췄어요.'
-        : `멈췄어요. ${count}개 중 ${judged}개를 판정했어요.`,
-    refused: (name, problems) => `${name} 파일을 판정할 수 없어요. 문제 ${problems}개.`,
-    tooLarge: (name) =>
-      `${name} 파일이 ${formatMegabytes(MAX_HISTORY_BYTES)}보다 커요. 키마다 따로 검사하므로 키별로 나눠 주세요.`,
-    failed: (name, message) =>
-      `${name} 파일을 판정하지 못했어요: ${message}. 예산을 줄이거나 orrery check를 쓰세요.`,
-    empty: '파일에 기록이 없어요.',
-    counts: (operations, clients, keys) =>
-      `연산 ${operations}개, 클라이언트 ${clients}개, 키 ${keys}개`,
-    verdict: { yes: '선형화 가능', no: '선형화 불가', unknown: '판정 못 함, 예산 소진' },
-    labels: {
-      stale: '오래된 값',
-      inversion: '앞선 읽기보다 오래된 값',
-      phantom: '아무도 쓰지 않은 값',
-      readYourWrites: '자기 쓰기를 못 봄',
-      monotonicReads: '시간을 거스름',
-    },
-    noLabels: '읽기에 이름을 붙일 수 없어요. cas가 있거나 같은 값을 두 번 썼어요.',
-    noAnomalies: '오래된 값, 뒤집힌 값, 없던 값을 읽은 적이 없어요.',
-    staleness: (versions, time, unit) =>
-      `최대 ${versions}개 버전, ${{ ms: `최대 ${time} ms`, entries: `기록 항목으로 최대 ${time}개`, file: `파일의 시간 단위로 최대 ${time}` }[unit]} 뒤처졌어요.`,
-    initialAssumed: (value) => `쓰기 전에 읽힌 값(${value})을 레지스터의 초깃값으로 가정했어요.`,
-    nilIsAbsent:
-      '여기서는 nil 읽기를 레지스터가 비어 있다는 뜻으로 봐요. Knossos는 어떤 상태에서든 nil 읽기를 허용해요.',
-    key: (key) => `키 ${key}`,
-    zoneTest: '구간 검사',
-    search: (configurations) => `검색, 구성 ${configurations}개`,
-    legalOrder: (length) => `올바른 순서 하나, 연산 ${length}개`,
-    unwrittenValue: (op) => `${op}: 아무도 썼을 수 없는 값을 봤어요.`,
-    readBeforeWrite: (read, write) => `${write} 호출 전에 ${read} 완료.`,
-    orderCycle: (first, second) => `두 값(${first}, ${second})이 서로 상대보다 먼저여야 해요:`,
-    endedBeforeCall: (ends, called) => `${called} 호출 전에 ${ends} 완료`,
-    initialValue: '처음 값',
-    searchStuck: (length, holds, op) =>
-      `가장 긴 순서는 연산 ${length}개예요. 그때 값은 ${holds}, 놓을 수 없는 연산은 ${op}.`,
-    budgetExhausted: (length, op) =>
-      `지금까지 가장 긴 순서는 연산 ${length}개예요. 아직 놓지 못한 연산은 ${op}. 예산을 늘리면 알 수도 있어요.`,
-    contradiction: (read, against) => `${read} ↔ ${against}`,
-    operation: (id, description, times) => `${description} (연산 ${id}, ${times})`,
-  },
+  noLabels: 'Reads are not labeled: there is a cas, or a value is written twice.',
+  noAnomalies: 'No read is stale, inverted or a phantom.',
+  staleness: (versions: string, time: string, unit: 'ms' | 'entries' | 'file') =>
+    `At most ${versions} versions behind; stale for at most ${time}${{ ms: ' ms', entries: ' history entries', file: ', in the file’s unit' }[unit]}.`,
+  initialAssumed: (value: string) =>
+    `Registers are assumed to start at ${value}, because that value is read before it is written.`,
+  nilIsAbsent:
+    'A read of nil means here that the register is empty. Knossos accepts such a read in any state.',
+  key: (key: string) => `key ${key}`,
+  zoneTest: 'zone test',
+  search: (configurations: string) => `search, ${configurations} configurations`,
+  legalOrder: (length: string) => `one legal order of ${length} operations`,
+  unwrittenValue: (op: string) => `${op} returned a value that was never written.`,
+  readBeforeWrite: (read: string, write: string) => `${read} finished before ${write} was called.`,
+  orderCycle: (first: string, second: string) =>
+    `Values ${first} and ${second} would each have to come before the other:`,
+  endedBeforeCall: (ends: string, called: string) => `${ends} finished before ${called} was called`,
+  initialValue: 'the initial value',
+  searchStuck: (length: string, holds: string, op: string) =>
+    `The longest order has ${length} operations; the register then holds ${holds}, and ${op} cannot be placed.`,
+  budgetExhausted: (length: string, op: string) =>
+    `The longest order so far has ${length} operations; ${op} was not placed yet. A larger budget may decide it.`,
+  contradiction: (read: string, against: string) => `${read} contradicts ${against}`,
+  operation: (id: number, description: string, times: string) =>
+    `${description} (operation ${id}, ${times})`,
 };
+
+type CheckTexts = typeof en;
+
+const ko: CheckTexts = {
+  intro:
+    '위 저장소에서 저장한 것 같은 JSON 기록이에요. 연산마다 client, key, f, value, call, ret, outcome이 있어야 해요. 레지스터를 기록한 Jepsen의 history.edn도 읽어요.',
+  choose: '파일 고르기',
+  drop: '또는 여기에 끌어다 놓기',
+  budget: '키마다 예산',
+  configurations: (count) => `구성 ${count}개`,
+  stop: '멈추기',
+  checkAgain: '다시 검사',
+  running: (name, judged, count) =>
+    count === null ? `${name} 읽는 중…` : `${name}: ${count}개 중 ${judged}개 판정…`,
+  stopped: (judged, count) =>
+    count === null
+      ? '파일을 읽기 전에 멈췄어요.'
+      : `멈췄어요. ${count}개 중 ${judged}개를 판정했어요.`,
+  refused: (name, problems) => `${name} 파일을 판정할 수 없어요. 문제 ${problems}개.`,
+  tooLarge: (name) =>
+    `${name} 파일이 ${formatMegabytes(MAX_HISTORY_BYTES)}보다 커요. 키마다 따로 검사하므로 키별로 나눠 주세요.`,
+  failed: (name, message) =>
+    `${name} 파일을 판정하지 못했어요: ${message}. 예산을 줄이거나 orrery check를 쓰세요.`,
+  empty: '파일에 기록이 없어요.',
+  counts: (operations, clients, keys) =>
+    `연산 ${operations}개, 클라이언트 ${clients}개, 키 ${keys}개`,
+  verdict: { yes: '선형화 가능', no: '선형화 불가', unknown: '판정 못 함, 예산 소진' },
+  labels: {
+    stale: '오래된 값',
+    inversion: '앞선 읽기보다 오래된 값',
+    phantom: '아무도 쓰지 않은 값',
+    readYourWrites: '자기 쓰기를 못 봄',
+    monotonicReads: '시간을 거스름',
+  },
+  noLabels: '읽기에 이름을 붙일 수 없어요. cas가 있거나 같은 값을 두 번 썼어요.',
+  noAnomalies: '오래된 값, 뒤집힌 값, 없던 값을 읽은 적이 없어요.',
+  staleness: (versions, time, unit) =>
+    `최대 ${versions}개 버전, ${{ ms: `최대 ${time} ms`, entries: `기록 항목으로 최대 ${time}개`, file: `파일의 시간 단위로 최대 ${time}` }[unit]} 뒤처졌어요.`,
+  initialAssumed: (value) => `쓰기 전에 읽힌 값(${value})을 레지스터의 초깃값으로 가정했어요.`,
+  nilIsAbsent:
+    '여기서는 nil 읽기를 레지스터가 비어 있다는 뜻으로 봐요. Knossos는 어떤 상태에서든 nil 읽기를 허용해요.',
+  key: (key) => `키 ${key}`,
+  zoneTest: '구간 검사',
+  search: (configurations) => `검색, 구성 ${configurations}개`,
+  legalOrder: (length) => `올바른 순서 하나, 연산 ${length}개`,
+  unwrittenValue: (op) => `${op}: 아무도 썼을 수 없는 값을 봤어요.`,
+  readBeforeWrite: (read, write) => `${write} 호출 전에 ${read} 완료.`,
+  orderCycle: (first, second) => `두 값(${first}, ${second})이 서로 상대보다 먼저여야 해요:`,
+  endedBeforeCall: (ends, called) => `${called} 호출 전에 ${ends} 완료`,
+  initialValue: '처음 값',
+  searchStuck: (length, holds, op) =>
+    `가장 긴 순서는 연산 ${length}개예요. 그때 값은 ${holds}, 놓을 수 없는 연산은 ${op}.`,
+  budgetExhausted: (length, op) =>
+    `지금까지 가장 긴 순서는 연산 ${length}개예요. 아직 놓지 못한 연산은 ${op}. 예산을 늘리면 알 수도 있어요.`,
+  contradiction: (read, against) => `${read} ↔ ${against}`,
+  operation: (id, description, times) => `${description} (연산 ${id}, ${times})`,
+};
+
+export const checkTexts: Readonly<Record<Lang, CheckTexts>> = { en, ko };

@@ -4,6 +4,7 @@ import './pbs.css';
 import type { ReactNode } from 'react';
 import { useMemo, useState } from 'react';
 import { Dial } from '../../components/Dial';
+import { Select } from '../../components/Select';
 import { useAsync } from '../../hooks/useAsync';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
@@ -72,13 +73,11 @@ export default function PbsExplorer({ estimate, measured, lang, scale, width }: 
         })}
         <label className="pbs-field">
           <span>{texts.latencyModel}</span>
-          <select value={legs} onChange={({ target }) => setLegs(parseLegName(target.value))}>
-            {getLegNames(LEG_PRESETS).map((name) => (
-              <option key={name} value={name}>
-                {texts.latencyPresets[name]}
-              </option>
-            ))}
-          </select>
+          <Select
+            value={legs}
+            options={getLegNames(LEG_PRESETS).map((name) => [name, texts.latencyPresets[name]])}
+            onChange={setLegs}
+          />
         </label>
         <div className="pbs-region">
           <QuorumGrid quorum={quorum} caption={texts.gridLegend} />
@@ -116,7 +115,7 @@ function Charts({
   hasOverlap: boolean;
   width: number;
   scale: number;
-  texts: PbsTexts;
+  texts: typeof en;
 }) {
   const share = answer.consistent[0];
   return (
@@ -200,10 +199,6 @@ function getLegNames(legs: typeof LEG_PRESETS): readonly LegName[] {
   return Object.keys(legs) as LegName[];
 }
 
-function parseLegName(value: string): LegName {
-  return getLegNames(LEG_PRESETS).find((name) => name === value) ?? 'disk';
-}
-
 const CELL_SIZE = 18;
 
 /**
@@ -278,26 +273,7 @@ interface EstimateWithTimes extends QuorumEstimate {
 }
 
 /** Texts of the quorum explorer. N, R and W are not translated. */
-interface PbsTexts {
-  readonly intro: string;
-  readonly dial: Readonly<Record<'n' | 'r' | 'w', string>>;
-  readonly latencyModel: string;
-  readonly latencyPresets: Readonly<Record<LegName, string>>;
-  readonly overlap: (sum: string) => string;
-  readonly noOverlap: (sum: string) => string;
-  readonly consistent: string;
-  readonly wait: string;
-  readonly latency: string;
-  readonly completedShare: string;
-  readonly reads: string;
-  readonly writes: string;
-  readonly shareAfter: (share: string, ms: string) => string;
-  readonly gridLegend: string;
-  readonly failed: string;
-  readonly measured: (title: string) => string;
-}
-
-const en: PbsTexts = {
+const en = {
   intro: 'One write and one read, simulated many times. Nothing is repaired and nothing fails.',
   dial: { n: 'N, replicas', r: 'R, answers a read waits for', w: 'W, acks a write waits for' },
   latencyModel: 'How long messages take',
@@ -307,21 +283,21 @@ const en: PbsTexts = {
     exponential: 'exponential, mean 5 ms',
     wan: 'disks, other replicas 75 ms away',
   },
-  overlap: (sum) => `${sum}: every read sees the latest completed write`,
-  noOverlap: (sum) => `${sum}: a read can miss the newest write`,
+  overlap: (sum: string) => `${sum}: every read sees the latest completed write`,
+  noOverlap: (sum: string) => `${sum}: a read can miss the newest write`,
   consistent: 'P(a read sees the write)',
   wait: 'time since the write returned',
   latency: 'time since the call',
   completedShare: 'share that is done',
   reads: 'reads',
   writes: 'writes',
-  shareAfter: (share, ms) => `${share} after ${ms}`,
+  shareAfter: (share: string, ms: string) => `${share} after ${ms}`,
   gridLegend: 'R to the right, W upwards; hatched: R\u00a0+\u00a0W\u00a0>\u00a0N',
   failed: 'The estimate could not be made.',
-  measured: (title) => `dots: measured, ${title}`,
+  measured: (title: string) => `dots: measured, ${title}`,
 };
 
-const ko: PbsTexts = {
+const ko: typeof en = {
   intro: '쓰기 한 번과 읽기 한 번을 여러 번 돌려요. 복구도 고장도 없어요.',
   dial: {
     n: 'N, 복제본 수',

@@ -1,6 +1,7 @@
 import './network.css';
 import { type FormEvent, useEffect, useRef, useState } from 'react';
 import type { Action } from '../../actions/registry';
+import { TableHead } from '../../components/TableHead';
 import type { LinkView } from '../../sim/base/network/types';
 import type { EditorColumn, NetworkTexts } from '../hosts/networkTexts';
 import {
@@ -76,15 +77,11 @@ export function LinkEditor({ links, isRaw, texts, onAct, onClose }: LinkEditorPr
         <p className="hint-text">{editor.hint}</p>
         <div className="net-editor-rows">
           <table>
-            <thead>
-              <tr>
-                {COLUMNS.filter((column) => isRaw || column !== 'duplicate').map((column) => (
-                  <th key={column} scope="col">
-                    {editor.columns[column]}
-                  </th>
-                ))}
-              </tr>
-            </thead>
+            <TableHead
+              columns={COLUMNS.filter((column) => isRaw || column !== 'duplicate').map(
+                (column) => editor.columns[column],
+              )}
+            />
             <tbody>
               <EditorRow
                 {...rowProps}

@@ -2,6 +2,7 @@
 
 import { type FormEvent, type ReactNode, useEffect, useId, useState } from 'react';
 import { Dial } from '../../components/Dial';
+import { Select } from '../../components/Select';
 import { lazyImport } from '../../hooks/lazyModule';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { ExpressionError } from '../../sim/control-plane/scheduler/framework/cel';
@@ -145,16 +146,13 @@ function ProfileForm({ target, profile, preview }: FormProps) {
         <label>
           <span>{labels.strategy}</span>
           {/* The select has no other options. */}
-          <select
+          <Select
             value={strategy}
-            onChange={(event) => setStrategy(event.target.value as typeof type)}
-          >
-            {SCORING_STRATEGIES.filter(
+            options={SCORING_STRATEGIES.filter(
               (option) => option !== 'RequestedToCapacityRatio' || shape,
-            ).map((option) => (
-              <option key={option}>{option}</option>
-            ))}
-          </select>
+            )}
+            onChange={setStrategy}
+          />
         </label>
         {allowsAction('reconfigure') && (
           <>

@@ -2,6 +2,7 @@
  * Shows which part (page) of a guide is open, with dropdowns to jump to other chapters and parts.
  */
 
+import { Select } from '../../../components/Select';
 import { useOrreryState } from '../../../hooks/useOrrery';
 import type { LabPart } from '../../../scenario/format/labTypes';
 import { useGuideTexts } from './guideTexts';
@@ -75,17 +76,12 @@ function DestinationList({ name, text, destinations, current, onMoveToPart }: Li
   return (
     <div className="guide-position">
       <span aria-hidden="true">{text}</span>
-      <select
+      <Select
         aria-label={name}
         value={current}
-        onChange={({ target }) => onMoveToPart(Number(target.value))}
-      >
-        {destinations.map(({ part, label }) => (
-          <option key={part} value={part}>
-            {label}
-          </option>
-        ))}
-      </select>
+        options={destinations.map(({ part, label }) => [part, label])}
+        onChange={onMoveToPart}
+      />
     </div>
   );
 }

@@ -5,6 +5,8 @@
 
 import './report.css';
 import { useEffect, useState } from 'react';
+import { Checkbox } from '../../../components/Checkbox';
+import { CloseButton } from '../../../components/CloseButton';
 import { Modal } from '../../../components/Modal';
 import { useOrrery } from '../../../hooks/useOrrery';
 import { hasNoFailure } from '../../../scenario/guides/reportSummary';
@@ -59,9 +61,7 @@ export default function ReportDialog({ opened, onClose }: Props) {
         <>
           <header>
             <h2 id="guide-report-title">{texts.test}</h2>
-            <button type="button" className="quiet" aria-label={texts.close} onClick={close}>
-              <span aria-hidden="true">✕</span>
-            </button>
+            <CloseButton onClick={close} />
           </header>
           {warnings[0] && (
             <GuideProblems title={texts.warnings(warnings.length)} problems={warnings} />
@@ -94,14 +94,9 @@ function Report({ report: { ok, summary, entries } }: { readonly report: GuideRe
       <div role="status" className="guide-report-summary" data-ok={ok}>
         <Summary summary={summary} />
       </div>
-      <label>
-        <input
-          type="checkbox"
-          checked={showsAll}
-          onChange={({ target }) => setShowsAll(target.checked)}
-        />
+      <Checkbox checked={showsAll} onChange={setShowsAll}>
         {texts.showAll}
-      </label>
+      </Checkbox>
       <ol>
         {[...entries.entries()].map(
           ([i, entry]) => (showsAll || needsAttention(entry)) && <Entry key={i} entry={entry} />,

@@ -62,7 +62,6 @@ const en = {
   tooLarge: 'It is too large for a link. To share it, publish it with orrery export.',
   openAgain: 'This guide is too large for a link. Drop its files again, and your work continues.',
   warnings: (count: number) => (count === 1 ? '1 warning' : `${count} warnings`),
-  close: 'Close',
   testing: 'Running the whole guide on a copy of the cluster…',
   testFailed: 'The test could not be completed:',
   totals: {
@@ -161,7 +160,6 @@ const ko: typeof en = {
   tooLarge: '링크에 담기에는 너무 커요. 공유하려면 orrery export 명령으로 게시하세요.',
   openAgain: '링크에 담기에는 너무 큰 가이드예요. 파일을 다시 끌어다 놓으면 이어서 할 수 있어요.',
   warnings: (count) => `경고 ${count}개`,
-  close: '닫기',
   testing: '클러스터의 사본에서 가이드 전체를 실행하고 있어요…',
   testFailed: '테스트를 마치지 못했어요:',
   totals: {

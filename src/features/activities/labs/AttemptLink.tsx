@@ -1,6 +1,7 @@
 /** Links to a lab and to attempts at it. */
 
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useState } from 'react';
+import { LinkField } from '../../../components/LinkField';
 import { useAsync } from '../../../hooks/useAsync';
 import { useCopy } from '../../../hooks/useCopy';
 import { useOrrery } from '../../../hooks/useOrrery';
@@ -34,12 +35,8 @@ export function buildAttemptLink(
 export function CopyAttemptLink({ opened }: { readonly opened: OpenedLab }) {
   const page = useOrrery();
   const texts = useLabTexts();
-  const [copyState, copy] = useCopy();
+  const [copyState, copy, hasFailed] = useCopy();
   const [url, setUrl] = useState('');
-  const [hasFailed, setFailed] = useState(false);
-  useEffect(() => {
-    if (copyState !== 'idle') setFailed(copyState === 'failed');
-  }, [copyState]);
   async function createUrl(): Promise<string> {
     const { store, session } = getLabServices(page);
     const work = getWork(getRequestedState(store.getState()));
@@ -65,14 +62,7 @@ export function CopyAttemptLink({ opened }: { readonly opened: OpenedLab }) {
       )}
       {hasFailed && url !== '' && (
         <p className="labs-link-note" role="alert">
-          {texts.copyFailed}{' '}
-          <input
-            readOnly
-            className="mono"
-            aria-label={texts.copyLink}
-            value={url}
-            onFocus={({ target }) => target.select()}
-          />
+          {texts.copyFailed} <LinkField className="mono" aria-label={texts.copyLink} value={url} />
         </p>
       )}
     </>

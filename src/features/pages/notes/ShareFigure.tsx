@@ -20,10 +20,8 @@ interface Props {
 export function ShareFigure({ section, setting, lang }: Props): ReactElement {
   const { address } = useOrrery();
   const labels = notesTexts[lang];
-  const [state, copy] = useCopy();
+  const [state, copy, hasFailed] = useCopy();
   const [shared, setShared] = useState({ setting: '', url: '' });
-  const [hasFailed, setFailed] = useState(false);
-  if (state === 'failed' && !hasFailed) setFailed(true);
 
   async function makeUrl(): Promise<string> {
     const view = { trial: setting, lang };

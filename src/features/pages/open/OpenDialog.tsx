@@ -1,6 +1,7 @@
 import '../../session/files/openDialog.css';
 import { useEffect, useRef, useState } from 'react';
-import { Modal } from '../../../components/Modal';
+import { FileButton } from '../../../components/FileButton';
+import { TitledDialog } from '../../../components/TitledDialog';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import type { Lang } from '../../../i18n/text';
 import { getFileKind } from '../../../protocols/assignment/findInText';
@@ -20,7 +21,6 @@ import { mayHoldGuides } from '../../activities/guides/findGuides';
 import { GuideOpener } from '../../activities/guides/GuideOpener';
 import { canPickFolder } from '../../session/files/folderPicker';
 import { readIncomingFile } from '../../session/files/incomingFile';
-import { FileButton } from '../../session/files/inputs';
 import { isManifestText, SCENARIO_PATTERN } from '../../tools/manifests/documents';
 import ProgressDialog from '../../tools/progress-file/ProgressDialog';
 import { isProgressText } from '../../tools/progress-file/progressFile';
@@ -40,19 +40,13 @@ export default function OpenDialog({ incoming }: { readonly incoming: IncomingIn
   if (handler !== null) return null;
   if (isProgressText(incoming.text)) return <ProgressDialog incoming={incoming} />;
   return (
-    <Modal
+    <TitledDialog
       className="open-dialog"
-      labelledBy="opening-title"
+      title={labels.title}
       onClose={() => changeView(store, { incoming: null })}
     >
       {(close) => (
         <>
-          <header className="open-dialog-head">
-            <h2 id="opening-title">{labels.title}</h2>
-            <button type="button" className="quiet" aria-label={labels.close} onClick={close}>
-              <span aria-hidden="true">✕</span>
-            </button>
-          </header>
           <p className="hint-text">{labels.about}</p>
           {mayBeGuide ? (
             <GuideOpener
@@ -72,7 +66,7 @@ export default function OpenDialog({ incoming }: { readonly incoming: IncomingIn
           )}
         </>
       )}
-    </Modal>
+    </TitledDialog>
   );
 }
 
@@ -270,21 +264,7 @@ function OpenForm({ incoming, opensAtOnce, onOpened }: OpenFormProps) {
   );
 }
 
-interface OpenDialogTexts {
-  readonly title: string;
-  readonly about: string;
-  readonly choose: string;
-  readonly chooseFolder: string;
-  readonly text: string;
-  readonly open: string;
-  readonly fixInEditor: string;
-  readonly close: string;
-  /** `name` is the file's name, or '' for pasted text. */
-  readonly cannotOpen: (name: string) => string;
-  readonly position: (line: number, column: number) => string;
-}
-
-const en: OpenDialogTexts = {
+const en = {
   title: 'Open a scenario or guide',
   about:
     'Choose, drop or paste a scenario, a link, a Markdown handout, or a folder or zip with handouts or Killercoda scenarios. It stays on this computer.',
@@ -293,13 +273,13 @@ const en: OpenDialogTexts = {
   text: 'Document or link',
   open: 'Open',
   fixInEditor: 'Fix it in the editor',
-  close: 'Close',
-  cannotOpen: (name) =>
+  /** `name` is the file's name, or '' for pasted text. */
+  cannotOpen: (name: string) =>
     `${name === '' ? 'This' : name} cannot be opened yet. What you had open is still there.`,
-  position: (line, column) => `Line ${line}, column ${column}`,
+  position: (line: number, column: number) => `Line ${line}, column ${column}`,
 };
 
-const ko: OpenDialogTexts = {
+const ko: typeof en = {
   title: '시나리오·가이드 열기',
   about:
     '시나리오, 링크, 마크다운 교재, 또는 교재나 Killercoda 시나리오가 든 폴더나 zip을 고르거나 끌어다 놓거나 붙여 넣으세요. 이 컴퓨터 밖으로 나가지 않아요.',
@@ -308,13 +288,12 @@ const ko: OpenDialogTexts = {
   text: '문서 또는 링크',
   open: '열기',
   fixInEditor: '편집기에서 고치기',
-  close: '닫기',
   cannotOpen: (name) =>
     `${name === '' ? '이 내용은' : `${name} 파일은`} 아직 열 수 없어요. 보고 있던 것은 그대로 있어요.`,
   position: (line, column) => `${line}행 ${column}열`,
 };
 
-export const openDialogTexts: Readonly<Record<Lang, OpenDialogTexts>> = { en, ko };
+export const openDialogTexts: Readonly<Record<Lang, typeof en>> = { en, ko };
 
 /** The URL fragment that opens the text, or all of its problems. */
 type OpenResult =

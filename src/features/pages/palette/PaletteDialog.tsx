@@ -8,6 +8,7 @@ import {
   CommandRoot,
 } from 'cmdk';
 import { type KeyboardEvent, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { CloseButton } from '../../../components/CloseButton';
 import { Modal } from '../../../components/Modal';
 import { useCatalogEntries } from '../../../hooks/useCatalogEntries';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
@@ -157,9 +158,7 @@ function PaletteSearch({ onClose, onPick }: Props) {
           data-first-focus=""
           lang={lang}
         />
-        <button type="button" className="quiet" aria-label={labels.close} onClick={onClose}>
-          <span aria-hidden="true">✕</span>
-        </button>
+        <CloseButton onClick={onClose} />
       </div>
       <CommandList label={labels.label} ref={list}>
         <CommandEmpty>

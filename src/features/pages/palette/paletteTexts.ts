@@ -1,41 +1,16 @@
 /** English and Korean texts for the command palette. */
 
 import type { Lang } from '../../../i18n/text';
-import type { PaletteGroup } from './paletteEntry';
 
 export interface ExampleQuery {
   readonly query: string;
   readonly description: string;
 }
 
-interface PaletteTexts {
-  readonly label: string;
-  readonly placeholder: string;
-  /** Outside Explore there is nothing to act on. */
-  readonly placeholderHome: string;
-  readonly groups: Readonly<Record<PaletteGroup, string>>;
-  /** Shown when nothing matches. */
-  readonly noMatches: (query: string) => string;
-  readonly actInExplore: string;
-  readonly wholeCluster: string;
-  readonly tryHandle: (picture: string, handle: string) => string;
-  /** The headings of results that do not cover the question. */
-  readonly noAnswer: string;
-  readonly unknownWords: (quoted: string) => string;
-  readonly closest: string;
-  readonly openPicture: (picture: string) => string;
-  readonly seeHandles: string;
-  /** The heading above the example queries. */
-  readonly examplesHeading: string;
-  readonly examples: readonly ExampleQuery[];
-  readonly examplesHome: readonly ExampleQuery[];
-  readonly keys: { readonly move: string; readonly choose: string; readonly close: string };
-  readonly close: string;
-}
-
-const en: PaletteTexts = {
+const en = {
   label: 'Find an action, an entity or a scenario',
   placeholder: 'Action, entity, scenario, or: seed 7',
+  /** Outside Explore there is nothing to act on. */
   placeholderHome: 'Ask “what if…”, or find a topic',
   groups: {
     typed: 'As typed',
@@ -50,15 +25,18 @@ const en: PaletteTexts = {
     answers: 'Answers',
     words: 'Glossary',
   },
-  noMatches: (query) => `Nothing fits “${query}”.`,
+  /** Shown when nothing matches. */
+  noMatches: (query: string) => `Nothing fits “${query}”.`,
   actInExplore: 'To act on the cluster, go to Explore: Esc, then E.',
   wholeCluster: 'the whole cluster',
-  tryHandle: (picture, handle) => `Try it in ${picture}: ${handle}`,
+  tryHandle: (picture: string, handle: string) => `Try it in ${picture}: ${handle}`,
+  /** The headings of results that do not cover the question. */
   noAnswer: 'Nothing here fits the whole question.',
-  unknownWords: (quoted) => `Nothing here mentions ${quoted}.`,
+  unknownWords: (quoted: string) => `Nothing here mentions ${quoted}.`,
   closest: 'These come closest.',
-  openPicture: (picture) => `Open ${picture}`,
+  openPicture: (picture: string) => `Open ${picture}`,
   seeHandles: 'See what you can do there.',
+  /** The heading above the example queries. */
   examplesHeading: 'What can be typed',
   examples: [
     { query: 'seed 7', description: 'the same scenario with another seed' },
@@ -74,10 +52,9 @@ const en: PaletteTexts = {
     { query: '한국어', description: 'change the language' },
   ],
   keys: { move: 'move', choose: 'choose', close: 'close' },
-  close: 'Close',
 };
 
-const ko: PaletteTexts = {
+const ko: typeof en = {
   label: '동작, 개체, 시나리오 찾기',
   placeholder: '동작, 개체, 시나리오 또는 시드 7',
   placeholderHome: '질문하거나 레슨, 용어 찾기',
@@ -118,7 +95,6 @@ const ko: PaletteTexts = {
     { query: 'English', description: '언어 바꾸기' },
   ],
   keys: { move: '이동', choose: '선택', close: '닫기' },
-  close: '닫기',
 };
 
-export const paletteTexts: Readonly<Record<Lang, PaletteTexts>> = { en, ko };
+export const paletteTexts: Readonly<Record<Lang, typeof en>> = { en, ko };

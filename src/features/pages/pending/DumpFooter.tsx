@@ -1,14 +1,15 @@
 /** The footer of the Pending tool while a dump is loaded. */
 
 import { useState } from 'react';
+import { FileButton } from '../../../components/FileButton';
 import { Modal } from '../../../components/Modal';
+import { Select } from '../../../components/Select';
 import type { DumpScenarioResult } from '../../../explain/pending/dumpScenario';
 import { lazyImport } from '../../../hooks/lazyModule';
 import { formatLink } from '../../../protocols/link/link';
 import { CURRENT_VERSIONS, formatReleaseVersion } from '../../../sim/kube/api/release';
 import type { DumpSummary } from './dumpWorker';
 import { usePendingStore } from './pendingStore';
-import { FileButton } from './pendingWidgets';
 import { usePendingTexts } from './texts';
 
 const loadScenarioReader = lazyImport(() => import('../../../scenario/read/readDocument'));
@@ -35,20 +36,19 @@ export function DumpFooter({ summary }: { readonly summary: DumpSummary }) {
         <span>{files.map(({ name }) => name || labels.pasted).join(', ')}</span>:{' '}
         {labels.contents(summary.nodes, summary.podCount)} {labels.privacyNote}
       </p>
-      <select
+      <Select
         className="btn"
         aria-label={labels.release}
         title={labels.release}
         value={release}
-        onChange={({ currentTarget }) => selectPod(selectedPodKey, currentTarget.value)}
-      >
-        {[...new Set([summary.release, ...RELEASES])].map((version) => (
-          <option key={version}>{version}</option>
-        ))}
-      </select>
-      <FileButton onFiles={(addedFiles) => read([...files, ...addedFiles])}>
-        {labels.add}
-      </FileButton>
+        options={[...new Set([summary.release, ...RELEASES])]}
+        onChange={(version) => selectPod(selectedPodKey, version)}
+      />
+      <FileButton
+        label={labels.add}
+        multiple
+        onChosen={(addedFiles) => read([...files, ...addedFiles])}
+      />
       <button type="button" className="btn" onClick={clear}>
         {labels.startOver}
       </button>

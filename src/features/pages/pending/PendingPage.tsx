@@ -2,6 +2,7 @@ import '../../../styles/home.css';
 import '../../../styles/homeBreakpoints.css';
 import './pending.css';
 import { useEffect, useRef, useState } from 'react';
+import { FileButton } from '../../../components/FileButton';
 import {
   formatDiagnosisHeadline,
   SHORT_DUMP_COMMAND,
@@ -18,7 +19,7 @@ import { DumpFooter } from './DumpFooter';
 import { DumpView } from './DumpView';
 import { PasteView } from './PasteView';
 import { usePendingStore } from './pendingStore';
-import { CopyableLines, FileButton, Problems } from './pendingWidgets';
+import { CopyableLines, Problems } from './pendingWidgets';
 import { usePendingTexts } from './texts';
 
 /**
@@ -92,9 +93,13 @@ export default function PendingPage() {
               </button>
             )}
             {answer ? (
-              <FileButton onFiles={(added) => read([...files, ...added])}>{labels.add}</FileButton>
+              <FileButton
+                label={labels.add}
+                multiple
+                onChosen={(added) => read([...files, ...added])}
+              />
             ) : (
-              <FileButton onFiles={read}>{labels.choose}</FileButton>
+              <FileButton label={labels.choose} multiple onChosen={read} />
             )}
           </>
         )}

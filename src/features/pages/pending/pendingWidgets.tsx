@@ -1,6 +1,6 @@
 /** Components and hooks shared by the Pending tool's views. */
 
-import { type ReactNode, useState } from 'react';
+import { useState } from 'react';
 import type { DumpProblem } from '../../../explain/pending/dump';
 import { useCopy } from '../../../hooks/useCopy';
 import { usePendingTexts } from './texts';
@@ -57,30 +57,6 @@ export function CopyableLines({ lines }: { readonly lines: readonly string[] }) 
         {labels.copy[copyStatus]}
       </button>
     </div>
-  );
-}
-
-export function FileButton({
-  onFiles,
-  children,
-}: {
-  readonly onFiles: (files: File[]) => void;
-  readonly children: ReactNode;
-}) {
-  return (
-    <label className="btn file-button">
-      {children}
-      <input
-        type="file"
-        multiple
-        onChange={({ currentTarget }) => {
-          const files = [...(currentTarget.files ?? [])];
-          // Reset the input so that the same file can be chosen again.
-          currentTarget.value = '';
-          if (files.length > 0) onFiles(files);
-        }}
-      />
-    </label>
   );
 }
 

@@ -4,7 +4,7 @@ import '../files/openDialog.css';
 import './storageNotice.css';
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { Modal } from '../../../components/Modal';
+import { TitledDialog } from '../../../components/TitledDialog';
 import { useOrreryState } from '../../../hooks/useOrrery';
 import { useStorageVersion } from '../../../hooks/useStored';
 import { listCopies, markCopiesSeen } from '../../../store/storage/copies';
@@ -50,19 +50,9 @@ function CopyNotice() {
   }
   if (isOpen)
     return (
-      <Modal className="open-dialog copies-dialog" labelledBy="copies-title" onClose={onClose}>
-        {(close) => (
-          <>
-            <header className="open-dialog-head">
-              <h2 id="copies-title">{texts.copies}</h2>
-              <button type="button" className="quiet" aria-label={texts.close} onClick={close}>
-                <span aria-hidden="true">✕</span>
-              </button>
-            </header>
-            <KeptCopies />
-          </>
-        )}
-      </Modal>
+      <TitledDialog className="open-dialog copies-dialog" title={texts.copies} onClose={onClose}>
+        <KeptCopies />
+      </TitledDialog>
     );
   const newest = listCopies().find(({ isSeen }) => !isSeen);
   if (newest === undefined) return null;

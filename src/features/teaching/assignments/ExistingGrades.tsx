@@ -1,3 +1,4 @@
+import { Checkbox } from '../../../components/Checkbox';
 import { useOrreryState } from '../../../hooks/useOrrery';
 import type { ExistingGrade } from '../../../scenario/grading/existingGrades';
 import { useAssignmentTexts } from './assignmentTexts';
@@ -21,14 +22,9 @@ export function ExistingGrades({ grades, replacesGrades, onChange }: Props) {
           <b>{name}</b>: {text[lang]}
         </small>
       ))}
-      <label>
-        <input
-          type="checkbox"
-          checked={replacesGrades}
-          onChange={({ target }) => onChange(target.checked)}
-        />
+      <Checkbox checked={replacesGrades} onChange={onChange}>
         {texts.replaceGrades}
-      </label>
+      </Checkbox>
     </div>
   );
 }

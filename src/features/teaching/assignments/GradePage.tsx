@@ -3,6 +3,7 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import * as v from 'valibot';
 import { readWithEncoding } from '../../../components/askForEncoding';
+import { FileButton } from '../../../components/FileButton';
 import { useOrreryState } from '../../../hooks/useOrrery';
 import { useStoredForm } from '../../../hooks/useStoredForm';
 import { findAssignment } from '../../../protocols/assignment/findInText';
@@ -18,7 +19,7 @@ import { LabsBar } from '../../activities/labs/LabsBar';
 import { useLabTexts } from '../../activities/labs/labTexts';
 import { canPickFolder } from '../../session/files/folderPicker';
 import { readIncomingFile } from '../../session/files/incomingFile';
-import { collectFiles, FileButton, useDroppedInput } from '../../session/files/inputs';
+import { collectFiles, useDroppedInput } from '../../session/files/inputs';
 import { useAssignmentTexts } from './assignmentTexts';
 import { GradeTable } from './GradeTable';
 import { LinkAndFile } from './LinkAndFile';

@@ -1,5 +1,6 @@
 /** One hand-in: who sent it, its results, and fields for the instructor's points. */
 
+import { Checkbox } from '../../../components/Checkbox';
 import { useOrreryState } from '../../../hooks/useOrrery';
 import { ORRERY_VERSION } from '../../../protocols/orreryReleases';
 import {
@@ -147,18 +148,13 @@ function SetAside({
   return (
     <>
       {seen && setAccepted && (
-        <label className="assignment-seen">
-          <input
-            type="checkbox"
-            checked={isAccepted === true}
-            onChange={({ target }) => setAccepted(target.checked)}
-          />
+        <Checkbox className="assignment-seen" checked={isAccepted === true} onChange={setAccepted}>
           {texts.acceptSeen(
             countGoalsMet([seen]),
             seen.goals.length,
             texts.points(countPoints(seen)),
           )}
-        </label>
+        </Checkbox>
       )}
       {setAside && <small className="is-flagged">{texts.setAside(setAside.reason[lang])}</small>}
     </>

@@ -1,5 +1,7 @@
 /** The checkboxes for everything that an assignment can contain. */
 
+import { Checkbox } from '../../../components/Checkbox';
+import { FileButton } from '../../../components/FileButton';
 import { useOrreryState } from '../../../hooks/useOrrery';
 import { getLabId } from '../../../protocols/assignment/formats';
 import { ROLES } from '../../../scenario/format/level';
@@ -8,7 +10,6 @@ import { useLabTexts } from '../../activities/labs/labTexts';
 import { COURSE_LABS, LAB_CHAPTERS } from '../../session/catalog/labCourse';
 import { COURSE_LEVELS, ROLE_TITLES } from '../../session/catalog/levelCourse';
 import { GUIDE_ENTRIES } from '../../session/catalog/shippedLabs';
-import { FileButton } from '../../session/files/inputs';
 import { useAssignmentTexts } from './assignmentTexts';
 import { CarriedFiles } from './CarriedFiles';
 import { QuizChoices } from './quiz/QuizChoices';
@@ -32,18 +33,17 @@ export function LabChoices({ picker, quizzes }: Props) {
       lab.isHard ? isHard && getLabId(entry) === id : entry === lab.entry,
     );
     return (
-      <label key={`${id} ${lab.isHard}`}>
-        <input
-          type="checkbox"
-          checked={position >= 0}
-          onChange={({ target }) => choose(lab, target.checked)}
-        />
+      <Checkbox
+        key={`${id} ${lab.isHard}`}
+        checked={position >= 0}
+        onChange={(isChecked) => choose(lab, isChecked)}
+      >
         <span>
           {lab.title[lang]}
           {lab.isHard && `: ${labTexts.twoFaults}`} <small>{labTexts.minutes(lab.minutes)}</small>
         </span>
         {position >= 0 && <b aria-hidden="true">{position + 1}</b>}
-      </label>
+      </Checkbox>
     );
   };
   return (

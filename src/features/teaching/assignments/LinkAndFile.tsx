@@ -1,3 +1,4 @@
+import { LinkField } from '../../../components/LinkField';
 import { saveFile } from '../../../components/saveFile';
 import { useAsync } from '../../../hooks/useAsync';
 import { useCopy } from '../../../hooks/useCopy';
@@ -35,13 +36,7 @@ export function LinkAndFile({
   }
   return (
     <div className="assignment-link">
-      <input
-        readOnly
-        className="mono"
-        aria-label={texts.link}
-        value={url}
-        onFocus={({ target }) => target.select()}
-      />
+      <LinkField className="mono" aria-label={texts.link} value={url} />
       <button
         type="button"
         className="btn primary"

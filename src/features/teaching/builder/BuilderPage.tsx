@@ -1,10 +1,11 @@
 /** The scenario builder page. */
 
 import { readTextFile } from '../../../components/askForEncoding';
+import { LinkField } from '../../../components/LinkField';
 import '../../../styles/home.css';
 import '../../../styles/homeBreakpoints.css';
 import './builder.css';
-import { useDeferredValue, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { useDeferredValue, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { Menu } from '../../../components/Menu';
 import { saveFile } from '../../../components/saveFile';
 import YamlEditor, { type YamlEditorHandle } from '../../../components/YamlEditor';
@@ -312,15 +313,11 @@ function DraftBar({ draft, onRun }: { readonly draft: Draft; readonly onRun: () 
   const labels = useBuilderTexts();
   const { textsByName, unsavedNames, conflictName, lastDeleted, skippedFiles, hasMadeUpSecrets } =
     useDrafts();
-  const [copyStatus, copy] = useCopy();
+  const [copyStatus, copy, needsManualCopy] = useCopy();
   const [link, setLink] = useState({ of: '', url: '' });
   const [unreadableFile, setUnreadableFile] = useState('');
   const url = link.of === draft.text ? link.url : '';
   const linkReach = getLinkReach(url.length);
-  const [needsManualCopy, setNeedsManualCopy] = useState(false);
-  useEffect(() => {
-    if (copyStatus !== 'idle') setNeedsManualCopy(copyStatus === 'failed');
-  }, [copyStatus]);
 
   /** Returns null if the draft is too long for a link. */
   async function createLink(): Promise<string | null> {
@@ -404,13 +401,7 @@ function DraftBar({ draft, onRun }: { readonly draft: Draft; readonly onRun: () 
         {needsManualCopy && url !== '' && (
           <p>
             {labels.copyFailed}
-            <input
-              readOnly
-              className="mono"
-              aria-label={labels.link}
-              value={url}
-              onFocus={({ target }) => target.select()}
-            />
+            <LinkField className="mono" aria-label={labels.link} value={url} />
           </p>
         )}
       </div>

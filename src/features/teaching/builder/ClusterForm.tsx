@@ -1,6 +1,8 @@
 /** The builder's form for the most common cluster settings, which edits the draft's YAML. */
 
 import { createContext, useContext, useId, useRef, useState } from 'react';
+import { Checkbox } from '../../../components/Checkbox';
+import { Select } from '../../../components/Select';
 import { useOrreryState } from '../../../hooks/useOrrery';
 import type { Problem } from '../../../scenario/format/types';
 import { formatPath } from '../../../scenario/read/readDocument';
@@ -84,18 +86,11 @@ function EtcdFields() {
       />
       <label className="bd-field">
         <span>{labels.preset}</span>
-        <select
+        <Select
           value={preset}
-          onChange={({ target }) => onChange([PRESET_PATH, target.value || undefined])}
-        >
-          {Object.entries({ [preset]: preset, ...presets })
-            .sort()
-            .map(([value, text]) => (
-              <option key={value} value={value}>
-                {text}
-              </option>
-            ))}
-        </select>
+          options={Object.entries({ [preset]: preset, ...presets }).sort()}
+          onChange={(chosen) => onChange([PRESET_PATH, chosen || undefined])}
+        />
       </label>
       <Field
         label={labels.latency}
@@ -121,23 +116,22 @@ function KubernetesFields() {
   return (
     <>
       <h2>
-        <label className="bd-checkbox">
-          <input
-            type="checkbox"
-            checked={nodes != null}
-            onChange={({ target }) =>
-              toggle(
-                target.checked,
-                [
-                  [NODES_PATH, 3],
-                  [['kubeVersion'], formatReleaseVersion(NEWEST_VERSION).slice(1)],
-                ],
-                [API_SERVERS_PATH, CLOUD_PATH, ['kubeVersion']],
-              )
-            }
-          />
+        <Checkbox
+          className="bd-checkbox"
+          checked={nodes != null}
+          onChange={(isChecked) =>
+            toggle(
+              isChecked,
+              [
+                [NODES_PATH, 3],
+                [['kubeVersion'], formatReleaseVersion(NEWEST_VERSION).slice(1)],
+              ],
+              [API_SERVERS_PATH, CLOUD_PATH, ['kubeVersion']],
+            )
+          }
+        >
           Kubernetes
-        </label>
+        </Checkbox>
       </h2>
       {nodes != null && (
         <>
@@ -152,14 +146,13 @@ function KubernetesFields() {
             {!Array.isArray(nodes) && (
               <Field label={labels.nodes} keyPath={NODES_PATH} formatName="number" isRequired />
             )}
-            <label className="bd-checkbox beside">
-              <input
-                type="checkbox"
-                checked={getValueAtPath(draftDocument, CLOUD_PATH) != null}
-                onChange={({ target }) => toggle(target.checked, [[CLOUD_PATH, {}]], [])}
-              />
+            <Checkbox
+              className="bd-checkbox beside"
+              checked={getValueAtPath(draftDocument, CLOUD_PATH) != null}
+              onChange={(isChecked) => toggle(isChecked, [[CLOUD_PATH, {}]], [])}
+            >
               {labels.cloud}
-            </label>
+            </Checkbox>
           </div>
           <NodeRows nodes={nodes} onChange={onChange} />
         </>

@@ -1,6 +1,7 @@
 /** Runs a draft's lab beside its text, with any seed and any of the attempts that it states. */
 
 import { useEffect, useMemo, useRef, useState } from 'react';
+import { Select } from '../../../components/Select';
 import { getWindowSize } from '../../../hooks/pageLayout';
 import { OrreryContext, useOrrery } from '../../../hooks/useOrrery';
 import { getScaledStyle, useSize } from '../../../hooks/useSize';
@@ -52,17 +53,14 @@ export default function LabPreview({ document }: { readonly document: object | n
         </label>
         <label>
           {labels.labAttempt}
-          <select
+          <Select
             value={actions === undefined ? -1 : attemptIndex}
-            onChange={({ target }) => setAttemptIndex(Number(target.value))}
-          >
-            <option value={-1}>{names.none}</option>
-            {attempts?.map(({ label }, i) => (
-              <option key={label} value={i}>
-                {label}
-              </option>
-            ))}
-          </select>
+            options={[
+              [-1, names.none],
+              ...(attempts ?? []).map(({ label }, i) => [i, label] as const),
+            ]}
+            onChange={setAttemptIndex}
+          />
         </label>
         {opened?.lab.variant && <span>{labels.labVariant(opened.lab.variant)}</span>}
       </div>

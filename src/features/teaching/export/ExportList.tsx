@@ -4,6 +4,8 @@
  * A lab has no rows, because the list reads the page's store.
  */
 
+import { Checkbox } from '../../../components/Checkbox';
+import { Select } from '../../../components/Select';
 import { isPlaying } from '../../../store/playback';
 import './exportList.css';
 import { Fragment, useEffect, useMemo, useRef, useState } from 'react';
@@ -127,24 +129,19 @@ export default function ExportList({ isVideoOnly = false }: { readonly isVideoOn
       <div className="share-include export-list" hidden={isVideoOnly}>
         <label>
           {labels.pngSize}
-          <select
+          <Select
             value={pixelRatio}
-            onChange={(event) => setPixelRatio(Number(event.currentTarget.value))}
-          >
-            {[1, 2, 3].map((ratio) => (
-              <option key={ratio} value={ratio}>{`${ratio}×`}</option>
-            ))}
-          </select>
+            options={[1, 2, 3].map((ratio) => [ratio, `${ratio}×`])}
+            onChange={setPixelRatio}
+          />
         </label>
         {hasTableViews && (
-          <label>
-            <input
-              type="checkbox"
-              checked={tableView}
-              onChange={() => changeView(store, { tableView: !tableView })}
-            />
+          <Checkbox
+            checked={tableView}
+            onChange={() => changeView(store, { tableView: !tableView })}
+          >
             {labels.showAsTables}
-          </label>
+          </Checkbox>
         )}
       </div>
       <ExportProgress job={job} />
@@ -214,20 +211,18 @@ function useVideoExport(getScript: () => Promise<LessonScript>, step: number | n
     files,
     note: notes.filter(Boolean).join(' '),
     choice: (
-      <select
+      <Select
         aria-label={labels.videoRange}
         data-file="film"
         value={choiceIndex}
-        onChange={(event) => setChoiceIndex(Number(event.currentTarget.value))}
-      >
-        {choices.map(({ label, seconds: duration }, i) => (
-          <option key={step === null ? duration : label} value={i}>
-            {duration === 0
-              ? label
-              : `${label}, ${(step === null ? labels.atMost : labels.seconds)(duration)}`}
-          </option>
-        ))}
-      </select>
+        options={choices.map(({ label, seconds: duration }, i) => [
+          i,
+          duration === 0
+            ? label
+            : `${label}, ${(step === null ? labels.atMost : labels.seconds)(duration)}`,
+        ])}
+        onChange={setChoiceIndex}
+      />
     ),
   };
 }

@@ -1,6 +1,8 @@
 /** The export of the cluster's objects as YAML, with the choice of objects. */
 
 import { type ReactElement, useState } from 'react';
+import { Checkbox } from '../../../components/Checkbox';
+import { Select } from '../../../components/Select';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { useRunQuery } from '../../../hooks/useRunQuery';
 import type { ExportRequest } from '../../../sim/cluster/inspection/kubectl/editorQueries';
@@ -46,15 +48,11 @@ function ManifestOptions({ request, onChange }: OptionsProps): ReactElement {
   const renderFilter = (field: 'kind' | 'namespace', values: readonly string[] = []) => (
     <label>
       {labels[field]}
-      <select
+      <Select
         value={request[field] ?? ''}
-        onChange={({ target }) => onChange({ ...request, [field]: target.value })}
-      >
-        <option value="">{labels.all}</option>
-        {values.map((value) => (
-          <option key={value}>{value}</option>
-        ))}
-      </select>
+        options={[['', labels.all], ...values]}
+        onChange={(value) => onChange({ ...request, [field]: value })}
+      />
     </label>
   );
   return (
@@ -63,43 +61,27 @@ function ManifestOptions({ request, onChange }: OptionsProps): ReactElement {
       {id === undefined && renderFilter('namespace', data?.namespaces)}
       {selected !== null && isKubeObject(selected) && (
         <Checkbox
-          text={labels.only(selected)}
-          isChecked={id !== undefined}
+          checked={id !== undefined}
           onChange={(isOnly) => onChange({ isPortable, ...(isOnly && { id: selected }) })}
-        />
+        >
+          {labels.only(selected)}
+        </Checkbox>
       )}
       {id !== undefined && (
         <Checkbox
-          text={labels.withOwned}
-          isChecked={withOwned === true}
+          checked={withOwned === true}
           onChange={(isChecked) => onChange({ ...request, withOwned: isChecked })}
-        />
+        >
+          {labels.withOwned}
+        </Checkbox>
       )}
       <Checkbox
-        text={labels.portable}
-        isChecked={isPortable}
+        checked={isPortable}
         onChange={(isChecked) => onChange({ ...request, isPortable: isChecked })}
-      />
+      >
+        {labels.portable}
+      </Checkbox>
       <p role="status">{data && labels.count(data.count, data.leftOut)}</p>
     </div>
-  );
-}
-
-interface CheckboxProps {
-  readonly text: string;
-  readonly isChecked: boolean;
-  readonly onChange: (isChecked: boolean) => void;
-}
-
-function Checkbox({ text, isChecked, onChange }: CheckboxProps): ReactElement {
-  return (
-    <label>
-      <input
-        type="checkbox"
-        checked={isChecked}
-        onChange={({ target }) => onChange(target.checked)}
-      />
-      {text}
-    </label>
   );
 }

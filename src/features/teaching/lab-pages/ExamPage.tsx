@@ -3,6 +3,7 @@
 import '../../activities/labs/labList.css';
 import { useEffect, useMemo, useState } from 'react';
 import * as v from 'valibot';
+import { Checkbox } from '../../../components/Checkbox';
 import { useOrreryState } from '../../../hooks/useOrrery';
 import { useStorageVersion } from '../../../hooks/useStored';
 import { useStoredForm } from '../../../hooks/useStoredForm';
@@ -13,6 +14,7 @@ import { useLabTexts } from '../../activities/labs/labTexts';
 import { StatusMark } from '../../activities/labs/StatusMark';
 import { countMetGoals } from '../../activities/labs/useChecklist';
 import { COURSE_LABS, LAB_CHAPTERS } from '../../session/catalog/labCourse';
+import { focusOnMount } from '../../session/files/inputs';
 import {
   createExam,
   type Exam,
@@ -108,20 +110,19 @@ function ExamSetup() {
       <fieldset>
         <legend>{labels.chapters}</legend>
         {LAB_CHAPTERS.map(({ chapter: { slug, name } }) => (
-          <label key={slug}>
-            <input
-              type="checkbox"
-              checked={!excluded.includes(slug)}
-              onChange={({ target }) =>
-                change({
-                  excluded: target.checked
-                    ? excluded.filter((other) => other !== slug)
-                    : [...excluded, slug],
-                })
-              }
-            />
+          <Checkbox
+            key={slug}
+            checked={!excluded.includes(slug)}
+            onChange={(isChecked) =>
+              change({
+                excluded: isChecked
+                  ? excluded.filter((other) => other !== slug)
+                  : [...excluded, slug],
+              })
+            }
+          >
             {name[lang]}
-          </label>
+          </Checkbox>
         ))}
       </fieldset>
       <footer>
@@ -261,8 +262,4 @@ function EarlierResultButton({ exam }: { readonly exam: Exam | null }) {
       {exam !== null && exam.startedAt < earlier.startedAt ? labels.later : labels.earlier}
     </button>
   );
-}
-
-function focusOnMount(element: HTMLElement | null): void {
-  element?.focus();
 }

@@ -5,7 +5,9 @@
 
 import { useCallback, useState } from 'react';
 import { useStore } from 'zustand';
+import { CloseButton } from '../../../components/CloseButton';
 import { MenuButton, MenuGroup } from '../../../components/Dropdown';
+import { LinkField } from '../../../components/LinkField';
 import { useAsync } from '../../../hooks/useAsync';
 import { useCopy } from '../../../hooks/useCopy';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
@@ -60,10 +62,7 @@ function CopyGuideLink({
 }: Pick<Props, 'opened'> & { className: string }) {
   const { address } = useOrrery();
   const texts = useGuideTexts();
-  const [status, copy] = useCopy();
-  // Plain HTTP has no clipboard. The link then stays on screen.
-  const [hasFailed, setFailed] = useState(false);
-  if (status === 'failed' && !hasFailed) setFailed(true);
+  const [status, copy, hasFailed] = useCopy();
   const createUrl = useCallback(
     () => address.toUrl({ route: source, view: {} }),
     [address, source],
@@ -79,14 +78,7 @@ function CopyGuideLink({
       >
         {texts.copyLink[status]}
       </button>
-      {url && (
-        <input
-          readOnly
-          aria-label={texts.copyLink.idle}
-          value={url}
-          onFocus={({ target }) => target.select()}
-        />
-      )}
+      {url && <LinkField aria-label={texts.copyLink.idle} value={url} />}
     </>
   );
 }
@@ -142,14 +134,7 @@ export function OwnGuideNotice({ opened, onTest }: Props) {
         {guide.warnings.length > 0 && ` (${texts.warnings(guide.warnings.length)})`}
       </button>
       {!isUnlinked(opened.source) && <CopyGuideLink opened={opened} className="link" />}
-      <button
-        type="button"
-        className="quiet"
-        aria-label={texts.close}
-        onClick={() => setDismissed(guide)}
-      >
-        <span aria-hidden="true">✕</span>
-      </button>
+      <CloseButton onClick={() => setDismissed(guide)} />
     </p>
   );
 }

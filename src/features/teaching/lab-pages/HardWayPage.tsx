@@ -2,6 +2,7 @@
 
 import '../../activities/labs/labList.css';
 import './hardWay.css';
+import { FileButton } from '../../../components/FileButton';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { HARD_WAY_URL } from '../../../scenario/guides/hardWay';
 import { LABS_PAGE } from '../../../store/appLocation';
@@ -9,7 +10,6 @@ import { changeView } from '../../../store/store';
 import { LabsBar } from '../../activities/labs/LabsBar';
 import { useLabTexts } from '../../activities/labs/labTexts';
 import { HARD_WAY_PAGE } from '../../session/catalog/hardWayEntry';
-import { FileButton } from '../../session/files/inputs';
 
 const ZIP_URL = `${HARD_WAY_URL}/archive/refs/heads/master.zip`;
 

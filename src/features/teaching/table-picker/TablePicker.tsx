@@ -3,6 +3,7 @@
 import '../../activities/failures/failures.css';
 import './tablePicker.css';
 import { type ReactElement, useState } from 'react';
+import { Select } from '../../../components/Select';
 import type { Cell } from '../../../diagnosis/failures/types';
 import { useAsync } from '../../../hooks/useAsync';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
@@ -62,13 +63,11 @@ export function TablePicker({ links, onPick }: Props): ReactElement {
       <summary>{tableTexts.title}</summary>
       <label>
         {texts.cluster}
-        <select value={index} onChange={({ target }) => setIndex(target.selectedIndex)}>
-          {clusters.map(({ link, name }, position) => (
-            <option key={link} value={position}>
-              {name[lang]}
-            </option>
-          ))}
-        </select>
+        <Select
+          value={index}
+          options={clusters.map(({ name }, position) => [position, name[lang]])}
+          onChange={setIndex}
+        />
       </label>
       <p>
         {own?.length === 0 && texts.otherClusters} {texts.hint}

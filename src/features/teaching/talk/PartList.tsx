@@ -1,4 +1,5 @@
 import { useRef } from 'react';
+import { Select } from '../../../components/Select';
 import { useAsync } from '../../../hooks/useAsync';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { MAX_PART_MINUTES, type Talk, type TalkPart } from '../../../protocols/talk';
@@ -155,29 +156,23 @@ function StepRange({
     const sentence = (ask?.question ?? say?.[0]?.text)?.[lang] ?? texts.summary;
     // Only a run can fill in the sentence's facts.
     const plain = sentence.replace(/\{[^}]*\}/g, '…').replace(/[`*]/g, '');
-    return <option key={step} value={i}>{`${i + 1}. ${plain}`}</option>;
+    return [i, `${i + 1}. ${plain}`] as const;
   });
   return (
     <>
-      <select
+      <Select
         aria-label={texts.from}
         value={first}
-        onChange={({ target: { selectedIndex } }) =>
-          setRange(selectedIndex, Math.max(selectedIndex, last))
-        }
-      >
-        {options}
-      </select>
+        options={options}
+        onChange={(index) => setRange(index, Math.max(index, last))}
+      />
       <span aria-hidden="true">→</span>
-      <select
+      <Select
         aria-label={texts.to}
         value={last}
-        onChange={({ target: { selectedIndex } }) =>
-          setRange(Math.min(first, selectedIndex), selectedIndex)
-        }
-      >
-        {options}
-      </select>
+        options={options}
+        onChange={(index) => setRange(Math.min(first, index), index)}
+      />
     </>
   );
 }

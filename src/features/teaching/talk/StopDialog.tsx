@@ -2,6 +2,8 @@
 
 import '../../session/files/openDialog.css';
 import './stopDialog.css';
+import { CloseButton } from '../../../components/CloseButton';
+import { LinkField } from '../../../components/LinkField';
 import { Modal } from '../../../components/Modal';
 import { useCopy } from '../../../hooks/useCopy';
 import { useTalkTexts } from './talkTexts';
@@ -23,9 +25,7 @@ export function StopDialog({ part, url, onStop, onClose }: Props) {
         <>
           <header className="open-dialog-head">
             <h2 id="stop-title">{texts.stop}</h2>
-            <button type="button" className="quiet" aria-label={texts.keepGoing} onClick={close}>
-              <span aria-hidden="true">✕</span>
-            </button>
+            <CloseButton aria-label={texts.keepGoing} onClick={close} />
           </header>
           <p>{texts.placeIsSaved}</p>
           <p>{texts.keepLink(part)}</p>
@@ -33,13 +33,7 @@ export function StopDialog({ part, url, onStop, onClose }: Props) {
             <button type="button" className="btn" aria-live="polite" onClick={() => copy(url)}>
               {status === 'idle' ? texts.copyPart : texts[status]}
             </button>
-            <input
-              readOnly
-              className="mono"
-              aria-label={texts.copyPart}
-              value={url}
-              onFocus={({ target }) => target.select()}
-            />
+            <LinkField className="mono" aria-label={texts.copyPart} value={url} />
             <button type="button" className="btn primary" data-first-focus onClick={onStop}>
               {texts.stopNow}
             </button>

@@ -1,5 +1,6 @@
 import { type ReactNode, useMemo, useState } from 'react';
 import { Dropdown, MenuButton } from '../../../components/Dropdown';
+import { LinkField } from '../../../components/LinkField';
 import { useCopy } from '../../../hooks/useCopy';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import type { RunningTalk } from '../../../protocols/talk';
@@ -81,22 +82,13 @@ export default function TalkMenu({ talk, children }: Props) {
 
 function CopyPartLink({ url }: { readonly url: string }) {
   const texts = useTalkTexts();
-  const [status, copy] = useCopy();
-  const [isShown, setShown] = useState(false);
-  if (status === 'failed' && !isShown) setShown(true);
+  const [status, copy, hasFailed] = useCopy();
   return (
     <>
       <button type="button" aria-live="polite" data-link={url} onClick={() => copy(url)}>
         {status === 'idle' ? texts.copyPart : texts[status]}
       </button>
-      {isShown && (
-        <input
-          readOnly
-          aria-label={texts.copyPart}
-          value={url}
-          onFocus={({ target }) => target.select()}
-        />
-      )}
+      {hasFailed && <LinkField aria-label={texts.copyPart} value={url} />}
     </>
   );
 }

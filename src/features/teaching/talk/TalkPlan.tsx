@@ -5,6 +5,7 @@
 
 import './talk.css';
 import { useEffect, useMemo, useRef, useState } from 'react';
+import { LinkField } from '../../../components/LinkField';
 import { NotStoredWarning } from '../../../components/NotStoredWarning';
 import { saveFile } from '../../../components/saveFile';
 import { findShippedTalk } from '../../../content/first-hour/talks';
@@ -258,12 +259,7 @@ function TalkOutputs({ talk, name, onStart }: OutputsProps) {
         {texts.handoutWithoutKey}
       </button>
       <OfflineStatus opensDialog />
-      <input
-        readOnly
-        aria-label={texts.talkLink}
-        value={url}
-        onFocus={({ target }) => target.select()}
-      />
+      <LinkField aria-label={texts.talkLink} value={url} />
       {handoutProgress === 'failed' && <p role="alert">{texts.handoutFailed}</p>}
     </div>
   );

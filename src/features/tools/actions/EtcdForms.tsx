@@ -1,29 +1,20 @@
 /** The forms for etcd in the Change menu. */
 
-import type { FormEvent } from 'react';
-import { useId, useState } from 'react';
-import { CLIENT_TIMEOUT_MICROS } from '../../../actions/definition';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
-import { VIEWER_CLIENT } from '../../../sim/clients/etcdctl/types';
 import type { RuleName } from '../../../sim/control-plane/etcd/types';
 import type { InvariantStatusView } from '../../../sim/control-plane/etcd/viewTypes';
-import type { Consistency } from '../../../sim/kube/etcd-api/messages';
 import { getActionObstacle } from '../../../store/actionSelectors';
 import type { State } from '../../../store/store';
+import { RequestForm } from './RequestForm';
 import { actionTexts } from './texts';
-import { useTargetMember } from './useTarget';
-import {
-  MAX_KEY_CHARS,
-  MemberSelect,
-  SubmitButton,
-  TextField,
-  validateKey,
-  WriteForm,
-} from './WriteForm';
+
+interface FormProps {
+  readonly onDone: () => void;
+}
 
 export const ETCD_FORMS = {
-  write: WriteForm,
-  read: ReadForm,
+  write: (props: FormProps) => <RequestForm kind="write" {...props} />,
+  read: (props: FormProps) => <RequestForm kind="read" {...props} />,
   rules: RulesMenu,
 };
 
@@ -70,77 +61,4 @@ function RulesMenu() {
 function selectInvariantStatus({ instant }: State): InvariantStatusView | null {
   const invariantStatus = instant.objects.get('lamp');
   return invariantStatus?.kind === 'lamp' ? invariantStatus : null;
-}
-
-const CONSISTENCY_LEVELS: readonly Consistency[] = ['linearizable', 'serializable', 'leader-local'];
-
-/** A form for a read at one of the three consistency levels, explaining each guarantee. */
-function ReadForm({ onDone }: { onDone: () => void }) {
-  const labels = actionTexts[useOrreryState(({ view }) => view.lang)];
-  const usesLeaseReads = useOrreryState(
-    ({ run }) => run?.input.scenario.cluster.etcd.readOnly === 'lease',
-  );
-  const { session } = useOrrery();
-  const obstacle = useOrreryState(getActionObstacle);
-  const member = useTargetMember();
-  const id = useId();
-  const [key, setKey] = useState('x');
-  const [consistency, setConsistency] = useState<Consistency>('linearizable');
-  const [targetMember, setTargetMember] = useState(member?.name ?? 'leader');
-  const keyError = validateKey(key, labels);
-
-  function onSubmit(event: FormEvent): void {
-    event.preventDefault();
-    if (keyError !== null || obstacle !== 'none') return;
-    void session.act([
-      {
-        do: 'get',
-        client: VIEWER_CLIENT,
-        member: targetMember,
-        key,
-        consistency,
-        timeout: CLIENT_TIMEOUT_MICROS,
-      },
-    ]);
-    onDone();
-  }
-
-  return (
-    <form className="action-form" onSubmit={onSubmit} data-form="read">
-      <TextField
-        label={labels.key}
-        value={key}
-        max={MAX_KEY_CHARS + 1}
-        onChange={setKey}
-        error={keyError}
-      />
-      <div className="action-field">
-        <label htmlFor={id}>{labels.kind}</label>
-        <select
-          id={id}
-          className="mono"
-          value={consistency}
-          aria-describedby={`${id}-means`}
-          onChange={(event) =>
-            setConsistency(
-              CONSISTENCY_LEVELS.find((level) => level === event.target.value) ?? consistency,
-            )
-          }
-        >
-          {CONSISTENCY_LEVELS.map((level) => (
-            <option key={level} value={level}>
-              {level}
-            </option>
-          ))}
-        </select>
-      </div>
-      <p id={`${id}-means`} className="field-help">
-        {consistency === 'linearizable' && usesLeaseReads
-          ? labels.leaseReadHint
-          : labels.kinds[consistency]}
-      </p>
-      <MemberSelect value={targetMember} onChange={setTargetMember} />
-      <SubmitButton label={labels.sendRead} isDisabled={keyError !== null} />
-    </form>
-  );
 }

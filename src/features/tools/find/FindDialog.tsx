@@ -3,6 +3,7 @@
 import './find.css';
 import { type FormEvent, type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
 import { createStore, type StoreApi, useStore } from 'zustand';
+import { CloseButton } from '../../../components/CloseButton';
 import { Modal } from '../../../components/Modal';
 import type { PlainDocument } from '../../../find/goals';
 import type { FindProblem } from '../../../find/grammar';
@@ -79,14 +80,7 @@ export default function FindDialog() {
       {(close) => (
         <>
           <FindForm findStore={findStore} />
-          <button
-            type="button"
-            className="quiet search-close"
-            aria-label={labels.close}
-            onClick={close}
-          >
-            <span aria-hidden="true">✕</span>
-          </button>
+          <CloseButton className="quiet search-close" onClick={close} />
         </>
       )}
     </Modal>

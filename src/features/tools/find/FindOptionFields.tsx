@@ -1,6 +1,7 @@
 /** The options of the Find dialog. */
 
 import type { ReactNode } from 'react';
+import { Checkbox } from '../../../components/Checkbox';
 import { getAvailableFaults } from '../../../find/faults';
 import type { FindJob } from '../../../find/request';
 import { formatDisabledRule, getSettingLabel } from '../../../find/results';
@@ -111,7 +112,7 @@ function OptionFields(
         ).map((kind) => (
           <Checkbox
             key={kind}
-            isOn={kinds.includes(kind)}
+            checked={kinds.includes(kind)}
             onChange={() => onChange({ faultKinds: toggleItem(FAULT_KINDS, kinds, kind) })}
           >
             {labels.kinds[kind]}
@@ -127,7 +128,7 @@ function OptionFields(
             return (
               <div key={path} className="search-setting" title={path}>
                 <Checkbox
-                  isOn={setting.isOn}
+                  checked={setting.isOn}
                   onChange={() => updateSetting({ isOn: !setting.isOn })}
                 >
                   {getSettingLabel(path, lang)}
@@ -148,7 +149,7 @@ function OptionFields(
           {OPTIONAL_RAFT_RULES.map((rule) => (
             <Checkbox
               key={rule}
-              isOn={values.disabledRules.includes(rule)}
+              checked={values.disabledRules.includes(rule)}
               onChange={() =>
                 onChange({
                   disabledRules: toggleItem(OPTIONAL_RAFT_RULES, values.disabledRules, rule),
@@ -162,7 +163,7 @@ function OptionFields(
       )}
       <Row name={labels.randomness}>
         <Checkbox
-          isOn={!values.keepsSeed}
+          checked={!values.keepsSeed}
           onChange={() => onChange({ keepsSeed: !values.keepsSeed })}
         >
           {labels.otherSeeds}
@@ -188,18 +189,5 @@ function Row({ name, children }: { readonly name: string; readonly children: Rea
       <legend className="label">{name}</legend>
       <div>{children}</div>
     </fieldset>
-  );
-}
-
-function Checkbox(props: {
-  readonly isOn: boolean;
-  readonly onChange: () => void;
-  readonly children: ReactNode;
-}) {
-  return (
-    <label>
-      <input type="checkbox" checked={props.isOn} onChange={props.onChange} />
-      {props.children}
-    </label>
   );
 }

@@ -1,6 +1,7 @@
 /** Edits the find goal as a sentence with blanks, and as the equivalent text. */
 
 import { Fragment, type ReactNode, useEffect, useId, useRef, useState } from 'react';
+import { Select } from '../../../components/Select';
 import { type PlainDocument, PRESET_GOALS } from '../../../find/goals';
 import {
   COMPARISONS,
@@ -205,17 +206,12 @@ function ClauseEditor(props: {
       {customKind === 'path' && (
         <>
           <InlineSelect shown={labels.operators[sign]}>
-            <select
+            <Select
               aria-label={labels.fields.sign}
               value={sign}
-              onChange={({ target }) => onChange({ ...clause, operator: target.value })}
-            >
-              {COMPARISONS.map((comparison) => (
-                <option key={comparison} value={comparison}>
-                  {labels.operators[comparison]}
-                </option>
-              ))}
-            </select>
+              options={COMPARISONS.map((operator) => [operator, labels.operators[operator]])}
+              onChange={(operator) => onChange({ ...clause, operator })}
+            />
           </InlineSelect>{' '}
           <InlineInput
             label={labels.fields.value}

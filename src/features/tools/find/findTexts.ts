@@ -4,7 +4,6 @@ import { formatCount } from '../../../sim/base/text/plural';
 
 const en = {
   title: 'Find me a run where …',
-  close: 'Close',
   sentenceStart: 'Find me a run where',
   and: 'and',
   durationAffixes: { before: 'for', after: ' ' },
@@ -98,7 +97,6 @@ const en = {
 
 const ko: typeof en = {
   title: '이런 실행을 찾아 주세요',
-  close: '닫기',
   sentenceStart: '이런 실행을 찾아 주세요:',
   and: '그리고',
   durationAffixes: { before: '그 상태로', after: '동안' },

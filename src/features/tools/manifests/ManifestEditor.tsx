@@ -4,6 +4,8 @@
  */
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { Checkbox } from '../../../components/Checkbox';
+import { FileButton } from '../../../components/FileButton';
 import YamlEditor, { type YamlEditorHandle } from '../../../components/YamlEditor';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { useRunQuery } from '../../../hooks/useRunQuery';
@@ -110,21 +112,6 @@ export function ApplyEditor({
     };
   }, [arrived, setDrafts, isLab, isOwnApp]);
 
-  const renderFileInput = (label: string, inputProps: object) => (
-    <label className="file-button">
-      {label}
-      <input
-        type="file"
-        multiple
-        {...inputProps}
-        onChange={({ currentTarget }) => {
-          loadFiles([...(currentTarget.files ?? [])]);
-          // Reset the input so that the same file can be chosen again.
-          currentTarget.value = '';
-        }}
-      />
-    </label>
-  );
   if (filesRead !== null)
     return (
       <ValidationProgress
@@ -149,8 +136,22 @@ export function ApplyEditor({
         .join(' ')
         .trim()}
     >
-      {renderFileInput(labels.chooseFiles, { accept: '.yaml,.yml,.json' })}
-      {canPickFolder() && renderFileInput(labels.chooseFolder, { webkitdirectory: '' })}
+      <FileButton
+        label={labels.chooseFiles}
+        className=""
+        accept=".yaml,.yml,.json"
+        multiple
+        onChosen={loadFiles}
+      />
+      {canPickFolder() && (
+        <FileButton
+          label={labels.chooseFolder}
+          className=""
+          multiple
+          isFolder
+          onChosen={loadFiles}
+        />
+      )}
     </ManifestEditor>
   );
 }
@@ -238,14 +239,9 @@ export function KubectlEditEditor({ line, onDone }: { line: string; onDone: () =
       >
         {labels.startOver}
       </button>
-      <label>
-        <input
-          type="checkbox"
-          checked={isCompared}
-          onChange={({ target }) => setCompared(target.checked)}
-        />
+      <Checkbox checked={isCompared} onChange={setCompared}>
         {labels.difference}
-      </label>
+      </Checkbox>
     </ManifestEditor>
   );
 }

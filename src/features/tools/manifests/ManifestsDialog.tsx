@@ -1,5 +1,6 @@
 import './manifests.css';
 import { useLayoutEffect, useRef, useState } from 'react';
+import { CloseButton } from '../../../components/CloseButton';
 import { Modal } from '../../../components/Modal';
 import { lazyComponent } from '../../../hooks/lazyModule';
 import { useCopy } from '../../../hooks/useCopy';
@@ -57,9 +58,7 @@ export default function ManifestsDialog({ request }: { readonly request: Manifes
             <h2 id="manifests-title" className={'line' in request ? 'mono' : ''}>
               {'line' in request ? request.line : getTitle(request, labels)}
             </h2>
-            <button type="button" className="quiet" aria-label={labels.close} onClick={close}>
-              <span aria-hidden="true">✕</span>
-            </button>
+            <CloseButton onClick={close} />
           </header>
           {request.kind === 'file' && (
             <FileEditor file={request.file} saved={saved} onDone={close} />

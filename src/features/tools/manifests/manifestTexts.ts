@@ -8,7 +8,6 @@ const formatObjectCount = (count: number) => formatCount(count, 'object');
 const en = {
   applyTitle: 'Apply manifests',
   changesTitle: 'What changed?',
-  close: 'Close',
   manifest: 'Manifest',
   files: 'Files',
   remove: (name: string) => `Remove ${name}`,
@@ -58,7 +57,6 @@ const en = {
 const ko: typeof en = {
   applyTitle: '매니페스트 적용',
   changesTitle: '무엇이 바뀌었나요?',
-  close: '닫기',
   manifest: '매니페스트',
   files: '파일',
   remove: (name) => `${name} 빼기`,

@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
+import { Checkbox } from '../../../components/Checkbox';
 import { createNanoKeys } from '../../../components/editor/nanoKeys';
 import type { EditorBuffer, EditorKeys } from '../../../components/editor/types';
 import { lazyImport } from '../../../hooks/lazyModule';
@@ -28,10 +29,9 @@ export function useEditorKeys(program: string, buffer: EditorBuffer) {
     isLoading: isVim && vim === undefined,
     hint: labels.keyHints[keys],
     toggle: (
-      <label>
-        <input type="checkbox" checked={isVim} onChange={({ target }) => setVim(target.checked)} />
+      <Checkbox checked={isVim} onChange={setVim}>
         {labels.vimKeys}
-      </label>
+      </Checkbox>
     ),
   };
 }

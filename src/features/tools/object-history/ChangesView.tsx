@@ -2,7 +2,9 @@
 
 import './history.css';
 import { useState } from 'react';
+import { Checkbox } from '../../../components/Checkbox';
 import { DiffLines } from '../../../components/DiffLines';
+import { Select } from '../../../components/Select';
 import type { Change, Changes } from '../../../explain/object-changes/types';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { useRunQuery } from '../../../hooks/useRunQuery';
@@ -44,16 +46,11 @@ export default function ChangesView() {
   const renderMomentSelect = (side: 'from' | 'to') => (
     <label>
       {texts[side]}
-      <select
+      <Select
         value={range[side]}
-        onChange={({ target }) => setChosenRange({ ...range, [side]: Number(target.value) })}
-      >
-        {moments.map(([at, name]) => (
-          <option key={at} value={at}>
-            {formatTime(at)} · {name}
-          </option>
-        ))}
-      </select>
+        options={moments.map(([at, name]) => [at, `${formatTime(at)} · ${name}`])}
+        onChange={(at) => setChosenRange({ ...range, [side]: at })}
+      />
     </label>
   );
   return (
@@ -63,14 +60,9 @@ export default function ChangesView() {
         {renderMomentSelect('to')}
       </div>
       <div className="manifest-toolbar">
-        <label>
-          <input
-            type="checkbox"
-            checked={hasRoutine}
-            onChange={({ target }) => setHasRoutine(target.checked)}
-          />
+        <Checkbox checked={hasRoutine} onChange={setHasRoutine}>
           {texts.routine(result.routineCount)}
-        </label>
+        </Checkbox>
       </div>
       <div key={`${result.from} ${result.to}`} className="changes" aria-busy={isStale}>
         {changes.map((change) => (

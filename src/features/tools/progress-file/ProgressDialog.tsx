@@ -1,8 +1,9 @@
+import { FileButton } from '../../../components/FileButton';
+import { TitledDialog } from '../../../components/TitledDialog';
 import { formatCount } from '../../../sim/base/text/plural';
 import '../../session/files/openDialog.css';
 import './progressDialog.css';
 import { useEffect, useEffectEvent, useState } from 'react';
-import { Modal } from '../../../components/Modal';
 import { saveFile } from '../../../components/saveFile';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import type { LocalizedText } from '../../../i18n/text';
@@ -78,106 +79,86 @@ export default function ProgressDialog({ incoming }: Props) {
   const onIncoming = useEffectEvent(importFile);
   useEffect(() => incoming && onIncoming(incoming), [incoming]);
   return (
-    <Modal
+    <TitledDialog
       className="open-dialog progress-dialog"
-      labelledBy="progress-title"
+      title={labels.title}
       onClose={() => changeView(store, { incoming: null, progressOpen: false })}
     >
-      {(close) => (
+      <p>{labels.count(finished, visits.length - finished)}</p>
+      {labs.length > 0 && <p>{labels.labCount(solvedLabs, countLabs(labs) - solvedLabs)}</p>}
+      <p className="hint-text">{labels.about}</p>
+      <div className="progress-buttons">
+        <button
+          type="button"
+          className="btn"
+          disabled={
+            progress.length +
+              labs.length +
+              missed.length +
+              Object.keys({ ...talks, ...answeredAt, ...scores, ...predictions }).length ===
+            0
+          }
+          onClick={() =>
+            saveFile(
+              `orrery-progress-${today}.json`,
+              formatProgressFile(
+                progress,
+                labs,
+                missed,
+                talks,
+                { answeredAt, scores },
+                predictions,
+              ),
+              'application/json',
+            )
+          }
+        >
+          {labels.export}
+        </button>
+        <FileButton
+          label={labels.import}
+          onChosen={([file]) => void readIncomingFile(file).then(importFile)}
+        />
+      </div>
+      <p role="status">
+        {outcome !== null &&
+          'changed' in outcome &&
+          [
+            (outcome.changed > 0 ||
+              outcome.changedLabs +
+                outcome.addedQuestions +
+                outcome.changedResults +
+                outcome.addedPredictions +
+                Number(outcome.talks.hasMoved || outcome.talks.hasNewWork) ===
+                0) &&
+              labels.imported(outcome.changed),
+            outcome.changedLabs > 0 && labels.importedLabs(outcome.changedLabs),
+            outcome.addedQuestions > 0 && labels.importedQuestions(outcome.addedQuestions),
+            outcome.changedResults > 0 && labels.importedResults,
+            outcome.addedPredictions > 0 && labels.importedPredictions(outcome.addedPredictions),
+            outcome.talks.hasMoved && labels.importedTalks,
+            outcome.talks.hasNewWork && labels.importedTalkWork,
+          ]
+            .filter(Boolean)
+            .join(' ')}
+      </p>
+      {outcome !== null && 'problem' in outcome && (
+        <p role="alert">
+          <b>{labels.notImported(outcome.name)}</b> {outcome.problem[lang]}
+        </p>
+      )}
+      {hasCopies && (
         <>
-          <header className="open-dialog-head">
-            <h2 id="progress-title">{labels.title}</h2>
-            <button type="button" className="quiet" aria-label={labels.close} onClick={close}>
-              <span aria-hidden="true">✕</span>
-            </button>
-          </header>
-          <p>{labels.count(finished, visits.length - finished)}</p>
-          {labs.length > 0 && <p>{labels.labCount(solvedLabs, countLabs(labs) - solvedLabs)}</p>}
-          <p className="hint-text">{labels.about}</p>
-          <div className="progress-buttons">
-            <button
-              type="button"
-              className="btn"
-              disabled={
-                progress.length +
-                  labs.length +
-                  missed.length +
-                  Object.keys({ ...talks, ...answeredAt, ...scores, ...predictions }).length ===
-                0
-              }
-              onClick={() =>
-                saveFile(
-                  `orrery-progress-${today}.json`,
-                  formatProgressFile(
-                    progress,
-                    labs,
-                    missed,
-                    talks,
-                    { answeredAt, scores },
-                    predictions,
-                  ),
-                  'application/json',
-                )
-              }
-            >
-              {labels.export}
-            </button>
-            <label className="btn file-button">
-              {labels.import}
-              <input
-                type="file"
-                onChange={({ currentTarget }) => {
-                  const file = currentTarget.files?.[0];
-                  // Lets the same file be chosen again.
-                  currentTarget.value = '';
-                  if (file !== undefined) void readIncomingFile(file).then(importFile);
-                }}
-              />
-            </label>
-          </div>
-          <p role="status">
-            {outcome !== null &&
-              'changed' in outcome &&
-              [
-                (outcome.changed > 0 ||
-                  outcome.changedLabs +
-                    outcome.addedQuestions +
-                    outcome.changedResults +
-                    outcome.addedPredictions +
-                    Number(outcome.talks.hasMoved || outcome.talks.hasNewWork) ===
-                    0) &&
-                  labels.imported(outcome.changed),
-                outcome.changedLabs > 0 && labels.importedLabs(outcome.changedLabs),
-                outcome.addedQuestions > 0 && labels.importedQuestions(outcome.addedQuestions),
-                outcome.changedResults > 0 && labels.importedResults,
-                outcome.addedPredictions > 0 &&
-                  labels.importedPredictions(outcome.addedPredictions),
-                outcome.talks.hasMoved && labels.importedTalks,
-                outcome.talks.hasNewWork && labels.importedTalkWork,
-              ]
-                .filter(Boolean)
-                .join(' ')}
-          </p>
-          {outcome !== null && 'problem' in outcome && (
-            <p role="alert">
-              <b>{labels.notImported(outcome.name)}</b> {outcome.problem[lang]}
-            </p>
-          )}
-          {hasCopies && (
-            <>
-              <h3>{storageTexts[lang].copies}</h3>
-              <KeptCopies />
-            </>
-          )}
+          <h3>{storageTexts[lang].copies}</h3>
+          <KeptCopies />
         </>
       )}
-    </Modal>
+    </TitledDialog>
   );
 }
 
 const en = {
   title: 'Your progress',
-  close: 'Close',
   count: (finished: number, started: number) =>
     `${formatCount(finished, 'lesson')} finished, ${started} in progress.`,
   labCount: (solved: number, started: number) =>
@@ -202,7 +183,6 @@ const en = {
 
 const ko: typeof en = {
   title: '내 진도',
-  close: '닫기',
   count: (finished, started) => `완료한 레슨 ${finished}개, 진행 중인 레슨 ${started}개`,
   labCount: (solved, started) => `해결한 실습 ${solved}개, 진행 중인 실습 ${started}개`,
   importedLabs: (count) => `실습 ${count}개의 작업을 가져왔어요.`,

@@ -3,6 +3,7 @@
 import './releases.css';
 import { useState } from 'react';
 import { getActionDefinition } from '../../../actions/registry';
+import { Select } from '../../../components/Select';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { formatLink } from '../../../protocols/link/link';
 import { parseScenario } from '../../../scenario/read/yaml';
@@ -47,18 +48,13 @@ export default function ClusterSettingsForm({ cluster }: { readonly cluster: Clu
   const renderSize = (name: keyof typeof SIZES) => (
     <label>
       {texts[name]}
-      <select
+      <Select
         value={settings[name]}
-        onChange={({ target }) => setSettings({ ...settings, [name]: Number(target.value) })}
-      >
-        {[...new Set([...SIZES[name], old[name]])]
+        options={[...new Set([...SIZES[name], old[name]])]
           .sort((a, b) => a - b)
-          .map((size) => (
-            <option key={size} value={size}>
-              {name === 'controlPlane' && size === 0 ? texts.managed : size}
-            </option>
-          ))}
-      </select>
+          .map((size) => (name === 'controlPlane' && size === 0 ? [size, texts.managed] : size))}
+        onChange={(size) => setSettings({ ...settings, [name]: size })}
+      />
     </label>
   );
   return (
@@ -73,14 +69,11 @@ export default function ClusterSettingsForm({ cluster }: { readonly cluster: Clu
       <div className="menu-list">
         <label>
           {texts.programs[program]}
-          <select
+          <Select
             value={settings.release}
-            onChange={({ target }) => setSettings({ ...settings, release: target.value })}
-          >
-            {listChoices(program, [old.release]).map((release) => (
-              <option key={release}>{release}</option>
-            ))}
-          </select>
+            options={listChoices(program, [old.release])}
+            onChange={(release) => setSettings({ ...settings, release })}
+          />
         </label>
         {cluster.kube && renderSize('controlPlane')}
         {cluster.kube && renderSize('nodes')}

@@ -1,6 +1,7 @@
 /** When an experiment is shared, lets the sender choose which controls the recipient may change. */
 
 import type { ReactElement } from 'react';
+import { Checkbox } from '../../../components/Checkbox';
 import { useOrreryState } from '../../../hooks/useOrrery';
 import { useShareTexts } from './texts';
 import type { SharedLink } from './useSharedLink';
@@ -20,14 +21,9 @@ export function FreeControls({ shared }: { readonly shared: SharedLink }): React
     <fieldset className="share-include share-controls">
       <legend className="label">{texts.freeControls}</legend>
       {controls.map(({ name, label }) => (
-        <label key={name}>
-          <input
-            type="checkbox"
-            checked={choices.free.includes(name)}
-            onChange={() => toggle(name)}
-          />
+        <Checkbox key={name} checked={choices.free.includes(name)} onChange={() => toggle(name)}>
           {label[lang]}
-        </label>
+        </Checkbox>
       ))}
       <p className="hint-text">
         {choices.free.length > 0 ? texts.aboutFreeControls : texts.aboutWholeExperiment}

@@ -1,6 +1,7 @@
 /** The link as text, with where it opens and what it includes. */
 
 import type { ReactElement } from 'react';
+import { Checkbox } from '../../../components/Checkbox';
 import { useOrreryState } from '../../../hooks/useOrrery';
 import type { Link } from '../../../protocols/link/link';
 import { formatGroupedNumber } from '../../../worker/lessons/narration';
@@ -31,14 +32,9 @@ export function LinkOptions({ moment, shared }: Props): ReactElement {
   const about = { ...texts.about, ...(isStep && texts.lessonAbout) };
   const reach = getLinkReach(shownUrl.length);
   const renderCheckbox = (key: Exclude<keyof LinkChoices, 'scope' | 'free'>, text: string) => (
-    <label>
-      <input
-        type="checkbox"
-        checked={choices[key]}
-        onChange={() => choose({ [key]: !choices[key] })}
-      />
+    <Checkbox checked={choices[key]} onChange={() => choose({ [key]: !choices[key] })}>
       {text}
-    </label>
+    </Checkbox>
   );
   return (
     <>

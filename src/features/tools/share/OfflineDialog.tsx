@@ -2,6 +2,7 @@ import './share.css';
 import '../../session/offline/offline.css';
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
+import { CloseButton } from '../../../components/CloseButton';
 import { Modal } from '../../../components/Modal';
 import { saveFile } from '../../../components/saveFile';
 import { useAsync } from '../../../hooks/useAsync';
@@ -36,9 +37,7 @@ export default function OfflineDialog() {
         <>
           <header className="share-head">
             <h2 id="offline-title">{labels.title}</h2>
-            <button type="button" className="quiet" aria-label={labels.close} onClick={close}>
-              <span aria-hidden="true">✕</span>
-            </button>
+            <CloseButton onClick={close} />
           </header>
           {site === undefined ? (
             <OfflineOptions />

@@ -3,6 +3,7 @@
 import './qrCode.css';
 import { type KeyboardEvent, type ReactNode, useMemo, useState } from 'react';
 import { encode } from 'uqr';
+import { CloseButton } from '../../../components/CloseButton';
 import { Modal } from '../../../components/Modal';
 import { findGlobalCommand, findLessonCommand } from '../../../hooks/keymap';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
@@ -54,9 +55,7 @@ export function QrScreen({ url, caption, offersClass = true, onClose, children }
           </h2>
           {children}
           {isLocalUrl(url) && <p>{labels.localLinkWarning}</p>}
-          <button type="button" className="quiet" aria-label={labels.close} onClick={close}>
-            <span aria-hidden="true">✕</span>
-          </button>
+          <CloseButton onClick={close} />
         </>
       )}
     </Modal>

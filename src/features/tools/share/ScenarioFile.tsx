@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { Checkbox } from '../../../components/Checkbox';
 import { saveFile } from '../../../components/saveFile';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { exportRunAsYaml, forkIntoBuilder } from './runAsFile';
@@ -29,14 +30,9 @@ export function ScenarioFile() {
       {actionCount > 0 && (
         <fieldset className="share-include">
           <legend className="label">{labels.include}</legend>
-          <label>
-            <input
-              type="checkbox"
-              checked={changes}
-              onChange={(event) => setChanges(event.currentTarget.checked)}
-            />
+          <Checkbox checked={changes} onChange={setChanges}>
             {labels.changes} ({actionCount})
-          </label>
+          </Checkbox>
         </fieldset>
       )}
       <p className="buttons">

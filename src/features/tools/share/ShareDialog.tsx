@@ -2,6 +2,7 @@
 
 import './share.css';
 import { type ComponentType, type ReactElement, useEffect, useMemo, useRef, useState } from 'react';
+import { CloseButton } from '../../../components/CloseButton';
 import { Modal } from '../../../components/Modal';
 import { lazyComponent } from '../../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
@@ -73,9 +74,7 @@ export default function ShareDialog({ parts }: { readonly parts: ShareParts }): 
               </button>
             )}
             <h2 id="share-title">{title}</h2>
-            <button type="button" className="quiet" aria-label={texts.close} onClick={close}>
-              <span aria-hidden="true">✕</span>
-            </button>
+            <CloseButton onClick={close} />
           </header>
           {link === null && <p aria-busy="true">{texts.linkPending}</p>}
           {link === 'failed' && <p role="alert">{texts.linkFailed}</p>}

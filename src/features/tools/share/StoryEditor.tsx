@@ -1,6 +1,7 @@
 /** The story's title and sentences in the Share dialog. Each sentence can get a note or a question. */
 
 import { type ReactElement, useId, useState } from 'react';
+import { Checkbox } from '../../../components/Checkbox';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { countCharacters, STORY_LIMITS, type StoryNote } from '../../../protocols/link/story';
 import { setStoryNote, setStoryTitle } from '../../../store/actions/sharedStory';
@@ -97,14 +98,12 @@ function NoteEditor({ note }: { readonly note: StoryNote }): ReactElement {
         />
       ))}
       <div>
-        <label>
-          <input
-            type="checkbox"
-            checked={options !== undefined}
-            onChange={() => (options ? setStoryNote(store, note, { text }) : setOptions(['', '']))}
-          />
+        <Checkbox
+          checked={options !== undefined}
+          onChange={() => (options ? setStoryNote(store, note, { text }) : setOptions(['', '']))}
+        >
           {texts.asks}
-        </label>
+        </Checkbox>
         {options && options.length < STORY_LIMITS.options && (
           <button type="button" className="quiet" onClick={() => setOptions([...options, ''])}>
             {texts.addOption}

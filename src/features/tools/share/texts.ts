@@ -91,7 +91,6 @@ const en = {
     count === 0
       ? ' Saved from Orrery.'
       : ` Saved from Orrery with ${count === 1 ? '1 action' : `${count} actions`} of the viewer at the end of the timeline.\n What was expected of the untouched run is left out.`,
-  close: 'Close',
   fork: 'Fork this in the builder',
 };
 
@@ -177,7 +176,6 @@ const ko: typeof en = {
     count === 0
       ? ' Orrery에서 저장했어요.'
       : ` Orrery에서 저장했어요. 본 사람이 한 일 ${count}건이 타임라인 끝에 있어요.\n 손대지 않은 실행에 대한 기대(expect)는 뺐어요.`,
-  close: '닫기',
   fork: '빌더로 가져가 고치기',
 };
 

@@ -1,5 +1,7 @@
 import './bookmarks.css';
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
+import { Checkbox } from '../../../components/Checkbox';
+import { Select } from '../../../components/Select';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { useRunQuery } from '../../../hooks/useRunQuery';
 import type { BreakHit, BreakSpec } from '../../../player/breakpoints';
@@ -83,14 +85,12 @@ function BreakpointList() {
           const next = visibleHits?.find(({ event }) => event > currentEvent);
           return (
             <li key={JSON.stringify(spec)}>
-              <label>
-                <input
-                  type="checkbox"
-                  checked={breaks.some((other) => isSameBreak(other, spec))}
-                  onChange={() => void session.toggleBreakpoint(spec)}
-                />
+              <Checkbox
+                checked={breaks.some((other) => isSameBreak(other, spec))}
+                onChange={() => void session.toggleBreakpoint(spec)}
+              >
                 {name}
-              </label>
+              </Checkbox>
               <span className="hint-text">
                 {visibleHits !== undefined && labels.hitCount(visibleHits.length, horizon === null)}
               </span>
@@ -146,27 +146,21 @@ function StateBreakpointForm() {
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset's legend cannot be laid out in a row
     <div className="marks-custom" role="group" aria-label={labels.stateBreakpoint}>
-      <select
+      <Select
         className="mono"
         aria-label={labels.entity}
         value={entity}
-        onChange={(event) => setPickedEntity(event.target.value)}
-      >
-        {members.map((id) => (
-          <option key={id}>{id}</option>
-        ))}
-      </select>
+        options={members}
+        onChange={setPickedEntity}
+      />
       <span>{labels.becomes}</span>
-      <select
+      <Select
         className="mono"
         aria-label={labels.becomes}
         value={state}
-        onChange={(event) => setPickedState(event.target.value)}
-      >
-        {states.map((path) => (
-          <option key={path}>{path}</option>
-        ))}
-      </select>
+        options={states}
+        onChange={setPickedState}
+      />
       <button type="button" className="btn" disabled={state === ''} onClick={add}>
         {labels.add}
       </button>

@@ -8,6 +8,7 @@
 
 import './requestDetails.css';
 import { memo, useEffect, useState } from 'react';
+import { Select } from '../../../components/Select';
 import { usePanelQuery } from '../../../hooks/queryHooks';
 import {
   useAllowsAction,
@@ -175,16 +176,12 @@ const Pipeline = memo(function Pipeline(props: PipelineProps) {
       {drawer === 'whatIf' && (
         <label className="pipeline-row">
           <span className="label">{texts.variant}</span>
-          <select
+          <Select
             disabled={options.length === 0}
             value={options.includes(option) ? option : ''}
-            onChange={({ target }) => changeView(store, { option: target.value })}
-          >
-            <option value="">{texts.noVariant}</option>
-            {options.map((item) => (
-              <option key={item}>{item}</option>
-            ))}
-          </select>
+            options={[['', texts.noVariant], ...options]}
+            onChange={(chosen) => changeView(store, { option: chosen })}
+          />
         </label>
       )}
       {drawer === 'verbatim' && <pre>{shown?.response?.verbatim ?? texts.noResponse}</pre>}

@@ -2,6 +2,7 @@
 
 import { useState } from 'react';
 import type { Action } from '../../../actions/registry';
+import { Select } from '../../../components/Select';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import type { ClientIdentity } from '../../../sim/clients/kubectl/types';
 import type { RequestChoices } from '../../../sim/cluster/inspection/apiserver/gateView';
@@ -162,18 +163,13 @@ export function WhatIfForm({
     field: keyof typeof values,
     choices: readonly (readonly [string, string?, ...unknown[]])[],
   ) => (
-    <select
+    <Select
       aria-label={texts[field]}
       title={texts[field]}
       value={values[field]}
-      onChange={({ target }) => setValues({ ...values, [field]: target.value })}
-    >
-      {choices.map(([value, text = value]) => (
-        <option key={value} value={value}>
-          {text}
-        </option>
-      ))}
-    </select>
+      options={choices.map(([value, text = value]) => [value, text])}
+      onChange={(value) => setValues({ ...values, [field]: value })}
+    />
   );
   return (
     <form

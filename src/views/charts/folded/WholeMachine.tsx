@@ -6,6 +6,7 @@
 import { type ReactElement, useState } from 'react';
 import { CONTROLLER_IDS, CONTROLLERS } from '../../../actions/controllerSwitches';
 import { Modal } from '../../../components/Modal';
+import { Select } from '../../../components/Select';
 import { lazyComponent } from '../../../hooks/lazyModule';
 import { useChart, useIsPaused } from '../../../hooks/queryHooks';
 import { useOrreryState } from '../../../hooks/useOrrery';
@@ -75,15 +76,12 @@ function WholeMemberChart({ first }: { readonly first: string }): ReactElement {
   const isPaused = useIsPaused();
   return (
     <>
-      <select
+      <Select
         aria-label={foldedTexts[lang].member}
         value={member?.name}
-        onChange={({ target }) => setChosen(target.value)}
-      >
-        {members.map(({ name }) => (
-          <option key={name}>{name}</option>
-        ))}
-      </select>
+        options={members.map(({ name }) => name)}
+        onChange={setChosen}
+      />
       {chart && <LiveChart chart={chart} lang={lang} isPaused={isPaused} startsExpanded />}
     </>
   );

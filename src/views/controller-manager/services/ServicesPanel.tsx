@@ -1,6 +1,7 @@
 /** Panel that traces a Service from its selector to its endpoints. */
 
 import { useEffect, useState } from 'react';
+import { Select } from '../../../components/Select';
 import { usePanelQuery } from '../../../hooks/queryHooks';
 import {
   useAllowsAction,
@@ -149,16 +150,12 @@ function ObjectSelect(props: {
   onChange(id: string): void;
 }) {
   return (
-    <select
+    <Select
+      translate="no"
       aria-label={props.label}
       value={props.value}
-      onChange={({ target }) => props.onChange(target.value)}
-    >
-      {props.ids.map((id) => (
-        <option translate="no" key={id} value={id}>
-          {id.replace('/default/', '/')}
-        </option>
-      ))}
-    </select>
+      options={props.ids.map((id) => [id, id.replace('/default/', '/')])}
+      onChange={props.onChange}
+    />
   );
 }

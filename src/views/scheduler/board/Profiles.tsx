@@ -1,6 +1,7 @@
 /** The board's profiles tab. */
 
 import { memo, useState } from 'react';
+import { Select } from '../../../components/Select';
 import { describeRefusal } from '../../../explain/refusalTexts';
 import type { Lang } from '../../../i18n/text';
 import { getPackedItem } from '../../../sim/cluster/inspection/scheduler/matrixView';
@@ -82,18 +83,13 @@ export const Profiles = memo(function Profiles({
       <div className="board-sides" style={isNarrow ? undefined : { gridTemplateColumns: columns }}>
         <span />
         {[...sides.entries()].map(([i, { name }]) => (
-          <select
+          <Select
             key={i}
             aria-label={labels.profileLabel(i + 1)}
             value={name}
-            onChange={({ target }) =>
-              onProfilesChange(sides.map((item) => item.name).with(i, target.value))
-            }
-          >
-            {choices.map((item) => (
-              <option key={item}>{item}</option>
-            ))}
-          </select>
+            options={choices}
+            onChange={(chosen) => onProfilesChange(sides.map((item) => item.name).with(i, chosen))}
+          />
         ))}
       </div>
       <NodeGrid

@@ -5,6 +5,7 @@
 
 import '../../../session/notices/notices.css';
 import { useMemo, useState } from 'react';
+import { Select } from '../../../../components/Select';
 import { lazyComponent } from '../../../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../../../hooks/useOrrery';
 import {
@@ -206,29 +207,21 @@ function SettingFields({ services, settings, onChange }: SettingFieldsProps) {
       {services.length > 0 && (
         <label className="own-app-service">
           {texts.service}
-          <select
+          <Select
             value={settings.service}
-            onChange={({ target }) => onChange({ service: target.value })}
-          >
-            {services.map((key) => (
-              <option key={key} value={key}>
-                {key.replace(/^default\//, '')}
-              </option>
-            ))}
-          </select>
+            options={services.map((key) => [key, key.replace(/^default\//, '')])}
+            onChange={(service) => onChange({ service })}
+          />
         </label>
       )}
       {(['nodes', 'zones'] as const).map((field) => (
         <label key={field}>
           {texts[field]}
-          <select
+          <Select
             value={settings[field]}
-            onChange={({ target }) => onChange({ [field]: Number(target.value) })}
-          >
-            {Array.from({ length: limits[field] }, (_, i) => i + 1).map((amount) => (
-              <option key={amount}>{amount}</option>
-            ))}
-          </select>
+            options={Array.from({ length: limits[field] }, (_, i) => i + 1)}
+            onChange={(amount) => onChange({ [field]: amount })}
+          />
         </label>
       ))}
     </>

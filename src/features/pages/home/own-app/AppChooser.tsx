@@ -4,12 +4,12 @@
  */
 
 import { useState } from 'react';
+import { FileButton } from '../../../../components/FileButton';
 import { SAMPLE_APPS } from '../../../../content/own-app/sampleApps';
 import { lazyComponent } from '../../../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../../../hooks/useOrrery';
 import { changeView } from '../../../../store/store';
 import { canPickFolder } from '../../../session/files/folderPicker';
-import { FileButton } from '../../../session/files/inputs';
 import { findLatestAddress } from '../../../session/links/appDocuments';
 import type { DialogRequest } from './AppDialog';
 import { AppList } from './AppList';

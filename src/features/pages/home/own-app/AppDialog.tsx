@@ -2,7 +2,8 @@
 
 import '../../../session/files/openDialog.css';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { Modal } from '../../../../components/Modal';
+import { Select } from '../../../../components/Select';
+import { TitledDialog } from '../../../../components/TitledDialog';
 import YamlEditor, { type YamlEditorHandle } from '../../../../components/YamlEditor';
 import { PASTED_FILE } from '../../../../scenario/own-app/sortFiles';
 import type { ManifestFile } from '../../../../scenario/read/manifestDocuments';
@@ -76,61 +77,48 @@ export default function AppDialog({
     setPlace({ ...chosen });
   }
   return (
-    <Modal className="open-dialog own-app-dialog" labelledBy="own-app-title" onClose={onClose}>
-      {(close) => (
-        <>
-          <header className="open-dialog-head">
-            <h2 id="own-app-title">{texts.title}</h2>
-            <button type="button" className="quiet" aria-label={texts.close} onClick={close}>
-              <span aria-hidden="true">✕</span>
-            </button>
-          </header>
-          <OverlayField app={getApp(app)} onChange={run} />
-          {settings}
-          {report.problems.length > 0 && (
-            <section data-report="problems">
-              <p>{settings ? texts.othersRun : texts.nothingRuns}</p>
-              <ReportList items={report.problems} onPlace={showPlace} onAdd={onAdd} />
-            </section>
-          )}
-          {report.notes.length > 0 && (
-            <details open={request.showsNotes} data-report="notes">
-              <summary>{texts.notes(report.notes.length)}</summary>
-              <ReportList items={report.notes} onPlace={showPlace} />
-            </details>
-          )}
-          {files.length > 1 && (
-            <select
-              aria-label={texts.file}
-              value={file?.name}
-              onChange={({ target }) => setName(target.value)}
-            >
-              {files.map((item) => (
-                <option key={item.name}>{item.name}</option>
-              ))}
-            </select>
-          )}
-          <YamlEditor
-            key={file?.name}
-            ref={editor}
-            value={file?.text ?? ''}
-            label={texts.title}
-            onChange={edit}
-            onSubmit={() => run(app.overlay)}
-          />
-          <p className="buttons">
-            <button type="button" className="btn primary" onClick={() => run(app.overlay)}>
-              {texts.run}
-            </button>
-            {(shown.draft ?? discarded) && (
-              <button type="button" className="btn" onClick={() => saveDraft(discarded)}>
-                {discarded ? texts.restore : texts.discard}
-              </button>
-            )}
-          </p>
-        </>
+    <TitledDialog className="open-dialog own-app-dialog" title={texts.title} onClose={onClose}>
+      <OverlayField app={getApp(app)} onChange={run} />
+      {settings}
+      {report.problems.length > 0 && (
+        <section data-report="problems">
+          <p>{settings ? texts.othersRun : texts.nothingRuns}</p>
+          <ReportList items={report.problems} onPlace={showPlace} onAdd={onAdd} />
+        </section>
       )}
-    </Modal>
+      {report.notes.length > 0 && (
+        <details open={request.showsNotes} data-report="notes">
+          <summary>{texts.notes(report.notes.length)}</summary>
+          <ReportList items={report.notes} onPlace={showPlace} />
+        </details>
+      )}
+      {files.length > 1 && (
+        <Select
+          aria-label={texts.file}
+          value={file?.name}
+          options={files.map((item) => item.name)}
+          onChange={setName}
+        />
+      )}
+      <YamlEditor
+        key={file?.name}
+        ref={editor}
+        value={file?.text ?? ''}
+        label={texts.title}
+        onChange={edit}
+        onSubmit={() => run(app.overlay)}
+      />
+      <p className="buttons">
+        <button type="button" className="btn primary" onClick={() => run(app.overlay)}>
+          {texts.run}
+        </button>
+        {(shown.draft ?? discarded) && (
+          <button type="button" className="btn" onClick={() => saveDraft(discarded)}>
+            {discarded ? texts.restore : texts.discard}
+          </button>
+        )}
+      </p>
+    </TitledDialog>
   );
 }
 

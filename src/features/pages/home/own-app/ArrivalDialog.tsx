@@ -1,7 +1,7 @@
 /** Asks whether manifests that were pasted or dropped on a running app belong to it. */
 
 import '../../../session/files/openDialog.css';
-import { Modal } from '../../../../components/Modal';
+import { TitledDialog } from '../../../../components/TitledDialog';
 import { type AppFiles, getApp } from './appFiles';
 import { useOwnAppTexts } from './texts';
 
@@ -19,29 +19,19 @@ export function ArrivalDialog({ arrived, onAdd, onRunAlone, onClose }: Props) {
   const titles = getApp(arrived).objects.flatMap(({ source }) => source?.title || []);
   const names = titles.length > 0 ? titles : arrived.files.map(({ name }) => name);
   return (
-    <Modal className="open-dialog" labelledBy="own-app-arrival" onClose={onClose}>
-      {(close) => (
-        <>
-          <header className="open-dialog-head">
-            <h2 id="own-app-arrival">{texts.arrival}</h2>
-            <button type="button" className="quiet" aria-label={texts.close} onClick={close}>
-              <span aria-hidden="true">✕</span>
-            </button>
-          </header>
-          <p translate="no">
-            {names.slice(0, MAX_NAMES).join(', ')}{' '}
-            {names.length > MAX_NAMES && texts.more(names.length - MAX_NAMES)}
-          </p>
-          <p className="buttons">
-            <button type="button" className="btn primary" data-first-focus="" onClick={onAdd}>
-              {texts.add}
-            </button>
-            <button type="button" className="btn" onClick={onRunAlone}>
-              {texts.runAlone}
-            </button>
-          </p>
-        </>
-      )}
-    </Modal>
+    <TitledDialog className="open-dialog" title={texts.arrival} onClose={onClose}>
+      <p translate="no">
+        {names.slice(0, MAX_NAMES).join(', ')}{' '}
+        {names.length > MAX_NAMES && texts.more(names.length - MAX_NAMES)}
+      </p>
+      <p className="buttons">
+        <button type="button" className="btn primary" data-first-focus="" onClick={onAdd}>
+          {texts.add}
+        </button>
+        <button type="button" className="btn" onClick={onRunAlone}>
+          {texts.runAlone}
+        </button>
+      </p>
+    </TitledDialog>
   );
 }

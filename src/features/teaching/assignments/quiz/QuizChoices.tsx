@@ -2,6 +2,7 @@
 
 import './quiz.css';
 import { type ReactElement, useState } from 'react';
+import { Checkbox } from '../../../../components/Checkbox';
 import { useOrrery, useOrreryState } from '../../../../hooks/useOrrery';
 import { getLabId } from '../../../../protocols/assignment/formats';
 import { parseQuiz } from '../../../../protocols/assignment/quiz';
@@ -65,20 +66,18 @@ function QuizChoice({
   const lab = picked[position];
   const isPending = quizzes.pending.some(({ name }) => name === choice.name);
   return (
-    <label>
-      <input
-        type="checkbox"
-        checked={lab !== undefined || isPending}
-        onChange={({ target }) =>
-          target.checked && 'create' in choice ? quizzes.add(choice) : quizzes.remove(choice.name)
-        }
-      />
+    <Checkbox
+      checked={lab !== undefined || isPending}
+      onChange={(isChecked) =>
+        isChecked && 'create' in choice ? quizzes.add(choice) : quizzes.remove(choice.name)
+      }
+    >
       <span>
         {choice.title[lang]}{' '}
         <small>{isPending ? texts.computing : lab && labTexts.minutes(lab.minutes)}</small>
       </span>
       {lab !== undefined && <b aria-hidden="true">{position + 1}</b>}
-    </label>
+    </Checkbox>
   );
 }
 

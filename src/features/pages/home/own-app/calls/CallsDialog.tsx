@@ -3,7 +3,8 @@
 import '../../../../session/files/openDialog.css';
 import './calls.css';
 import { useState } from 'react';
-import { Modal } from '../../../../../components/Modal';
+import { Select } from '../../../../../components/Select';
+import { TitledDialog } from '../../../../../components/TitledDialog';
 import { getAppGraph } from '../../../../../scenario/own-app/calls/appGraph';
 import {
   CALL_MODES,
@@ -12,7 +13,6 @@ import {
 } from '../../../../../scenario/own-app/calls/callChoices';
 import { getCallKey } from '../../../../../scenario/own-app/calls/findCalls';
 import type { Manifest } from '../../../../../sim/kube/api/types';
-import { useOwnAppTexts } from '../texts';
 import { useCallTexts } from './texts';
 
 interface Props {
@@ -27,7 +27,6 @@ const getName = (key: string): string => key.slice(key.indexOf('/') + 1);
 
 export default function CallsDialog({ manifests, initialRows, onChange, onClose }: Props) {
   const texts = useCallTexts();
-  const closeLabel = useOwnAppTexts().close;
   // The rows answer a press at once, and the run follows.
   const [rows, setRows] = useState(initialRows);
   const { workloads, services } = getAppGraph(manifests);
@@ -41,42 +40,32 @@ export default function CallsDialog({ manifests, initialRows, onChange, onClose 
     onChange(next);
   }
   return (
-    <Modal className="open-dialog own-app-calls" labelledBy="own-app-calls" onClose={onClose}>
-      {(close) => (
-        <>
-          <header className="open-dialog-head">
-            <h2 id="own-app-calls">{texts.title}</h2>
-            <button type="button" className="quiet" aria-label={closeLabel} onClick={close}>
-              <span aria-hidden="true">✕</span>
-            </button>
-          </header>
-          <p>{rows.length > 0 ? texts.about : texts.none}</p>
-          <div className="own-app-call-list">
-            {rows.map((row) => (
-              <fieldset
-                key={getCallKey(row)}
-                aria-label={texts.describe(formatKey(row.from), formatKey(row.to))}
-                data-mode={row.mode}
-              >
-                <b translate="no">{`${formatKey(row.from)} → ${formatKey(row.to)}`}</b>
-                {CALL_MODES.map((mode) => (
-                  <label key={mode}>
-                    <input
-                      type="radio"
-                      name={getCallKey(row)}
-                      checked={row.mode === mode}
-                      onChange={() => choose({ ...row, mode })}
-                    />
-                    {texts.modes[mode]}
-                  </label>
-                ))}
-              </fieldset>
+    <TitledDialog className="open-dialog own-app-calls" title={texts.title} onClose={onClose}>
+      <p>{rows.length > 0 ? texts.about : texts.none}</p>
+      <div className="own-app-call-list">
+        {rows.map((row) => (
+          <fieldset
+            key={getCallKey(row)}
+            aria-label={texts.describe(formatKey(row.from), formatKey(row.to))}
+            data-mode={row.mode}
+          >
+            <b translate="no">{`${formatKey(row.from)} → ${formatKey(row.to)}`}</b>
+            {CALL_MODES.map((mode) => (
+              <label key={mode}>
+                <input
+                  type="radio"
+                  name={getCallKey(row)}
+                  checked={row.mode === mode}
+                  onChange={() => choose({ ...row, mode })}
+                />
+                {texts.modes[mode]}
+              </label>
             ))}
-          </div>
-          <NewCall {...{ manifests, rows, formatKey }} onAdd={choose} />
-        </>
-      )}
-    </Modal>
+          </fieldset>
+        ))}
+      </div>
+      <NewCall {...{ manifests, rows, formatKey }} onAdd={choose} />
+    </TitledDialog>
   );
 }
 
@@ -100,29 +89,21 @@ function NewCall({ manifests, rows, formatKey, onAdd }: NewCallProps) {
   const targets = from === undefined ? [] : listTargets(from);
   const to = targets.find((key) => key === wanted.to) ?? targets[0];
   if (from === undefined || to === undefined) return null;
-  const renderOptions = (keys: readonly string[]) =>
-    keys.map((key) => (
-      <option key={key} value={key}>
-        {formatKey(key)}
-      </option>
-    ));
   return (
     <p className="own-app-new-call">
-      <select
+      <Select
         aria-label={texts.workload}
         value={from}
-        onChange={({ target }) => setWanted({ from: target.value, to })}
-      >
-        {renderOptions(callers)}
-      </select>
+        options={callers.map((key) => [key, formatKey(key)])}
+        onChange={(key) => setWanted({ from: key, to })}
+      />
       <span aria-hidden="true">→</span>
-      <select
+      <Select
         aria-label={texts.service}
         value={to}
-        onChange={({ target }) => setWanted({ from, to: target.value })}
-      >
-        {renderOptions(targets)}
-      </select>
+        options={targets.map((key) => [key, formatKey(key)])}
+        onChange={(key) => setWanted({ from, to: key })}
+      />
       <button type="button" className="btn" onClick={() => onAdd({ from, to, mode: 'required' })}>
         {texts.add}
       </button>

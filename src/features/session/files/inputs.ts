@@ -55,31 +55,6 @@ export async function collectFiles(
   return (await Promise.all(byEntry)).flat();
 }
 
-interface FileButtonProps {
-  readonly label: string;
-  readonly multiple?: boolean;
-  readonly isFolder?: boolean;
-  readonly onChosen: (files: File[]) => void;
-}
-
-export function FileButton({ label, multiple, isFolder, onChosen }: FileButtonProps) {
-  return (
-    <label className="btn file-button">
-      {label}
-      <input
-        type="file"
-        multiple={multiple}
-        {...(isFolder && { webkitdirectory: '' })}
-        onChange={({ currentTarget }) => {
-          onChosen([...(currentTarget.files ?? [])]);
-          // Reset the input so that the same file can be chosen again.
-          currentTarget.value = '';
-        }}
-      />
-    </label>
-  );
-}
-
 export function focusOnMount(element: HTMLElement | null): void {
   element?.focus();
 }
