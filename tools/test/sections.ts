@@ -1,6 +1,7 @@
 /** The checks and builds that several suites share. Each adds its sections to a report. */
 
 import { availableParallelism } from 'node:os';
+import { planLint } from './lintRecord';
 import type { Report } from './report';
 import { type Environment, runCheck, runPlaywright } from './steps';
 
@@ -16,10 +17,8 @@ export async function runStaticChecks(report: Report): Promise<void> {
   ];
   // Each checker repeats part of the work, which pays only if it has a core of its own.
   const checkers = `${Math.min(MAX_TYPE_CHECKERS, Math.ceil(availableParallelism() / 2))}`;
-  // `biome ci` colors its output even for a pipe, letter by letter.
-  const colors = `--colors=${process.stdout.isTTY ? 'force' : 'off'}`;
   await Promise.all([
-    runCheck(report.addSection('lint and format'), 'biome', 'ci', colors, '.'),
+    runLint(report),
     runCheck(
       report.addSection('types'),
       'tsc',
@@ -30,6 +29,15 @@ export async function runStaticChecks(report: Report): Promise<void> {
       ...typesCache,
     ),
   ]);
+}
+
+async function runLint(report: Report): Promise<void> {
+  const section = report.addSection('lint and format');
+  // `biome ci` colors its output even for a pipe, letter by letter.
+  const colors = `--colors=${process.stdout.isTTY ? 'force' : 'off'}`;
+  const { paths, recordSuccess } = planLint();
+  if (await runCheck(section, 'biome', 'ci', colors, '--files-ignore-unknown=true', ...paths))
+    recordSuccess();
 }
 
 /** Returns whether there is a build to test. */
