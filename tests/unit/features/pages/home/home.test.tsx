@@ -15,6 +15,7 @@ let container: HTMLElement;
 let app: TestApp;
 
 beforeEach(async () => {
+  localStorage.clear();
   vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true);
   container = document.createElement('div');
   document.body.append(container);

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 
-import { afterEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import CoursePage from '../../../../../src/features/pages/course/CoursePage';
 import { courseTexts } from '../../../../../src/features/pages/course/courseTexts';
 import PracticePage from '../../../../../src/features/pages/course/PracticePage';
@@ -44,6 +44,7 @@ function createStoreAfter(lessonCount: number) {
   );
 }
 
+beforeEach(() => localStorage.clear());
 afterEach(() => {
   localStorage.clear();
   vi.unstubAllGlobals();
