@@ -4,8 +4,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { randomFraction, randomInteger } from '../../src/sim/base/kernel/random';
 import { checkHistory, checkKeys } from '../../src/sim/databases/checker/checkHistory';
 import {
-  createIncrementalState,
+  createZones,
   observeOperations,
+  type Zones,
 } from '../../src/sim/databases/checker/incrementalChecker';
 import { parseHistories } from '../../src/sim/databases/checker/parseHistory';
 import type {
@@ -48,8 +49,7 @@ export function benchChecker(): BenchResults {
       measureCpuSeconds(() => assertLinearizable(repeated)),
       3,
     ),
-    ...measureLiveChecker('zones', generateHistory(12_000, 'unique')),
-    ...measureLiveChecker('sets', repeated),
+    ...measureLiveChecker(generateHistory(12_000, 'unique')),
   };
 }
 
@@ -136,7 +136,7 @@ function applyOperations(
 }
 
 /** Measures observations per CPU second, each covering 250 ms of history. */
-function measureLiveChecker(name: string, { ops, initial }: OperationHistory): BenchResults {
+function measureLiveChecker({ ops, initial }: OperationHistory): BenchResults {
   const getEndTime = ({ ret, call }: HistoryOperation) => ret ?? call + 1_000;
   const last = ops.reduce((latest, op) => Math.max(latest, getEndTime(op)), 0);
   const windows: { newlyEnded: HistoryOperation[]; open: HistoryOperation[]; now: number }[] = [];
@@ -149,15 +149,14 @@ function measureLiveChecker(name: string, { ops, initial }: OperationHistory): B
       .map((op): HistoryOperation => ({ ...op, ret: null, outcome: 'info' }));
     windows.push({ newlyEnded, open, now });
   }
-  let state = createIncrementalState(initial);
+  let zones: Zones | null = createZones(initial);
   const seconds = measureCpuSeconds(() => {
     for (const { newlyEnded, open, now } of windows)
-      state = observeOperations(state, newlyEnded, open, now);
+      zones = zones && observeOperations(zones, newlyEnded, open, now);
   });
-  if (state.verdict !== true || state.engine.kind !== name)
-    throw new Error(`a linearizable history was judged ${state.verdict} by ${state.engine.kind}`);
+  if (zones === null) throw new Error('a linearizable history was judged false');
   return {
-    [`live ${name}, 12,000 ops: CPU s`]: roundTo(seconds, 3),
-    [`live ${name}: checks per CPU s`]: roundTo(windows.length / seconds, 0),
+    'live zones, 12,000 ops: CPU s': roundTo(seconds, 3),
+    'live zones: checks per CPU s': roundTo(windows.length / seconds, 0),
   };
 }

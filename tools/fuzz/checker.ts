@@ -2,8 +2,9 @@
 
 import { checkHistory } from '../../src/sim/databases/checker/checkHistory';
 import {
-  createIncrementalState,
+  createZones,
   observeOperations,
+  type Zones,
 } from '../../src/sim/databases/checker/incrementalChecker';
 import type {
   HistoryOperation,
@@ -28,13 +29,7 @@ interface ComparisonResult {
   readonly violated: boolean;
 }
 
-const COMPARISONS = [
-  compareEnumeration,
-  compareSequential,
-  compareZones,
-  compareLive,
-  compareLiveZones,
-];
+const COMPARISONS = [compareEnumeration, compareSequential, compareZones, compareLiveZones];
 const BUDGET = 100_000;
 /** The zones algorithm requires unique values. */
 const UNIQUE_VALUES_SHAPE = { opsMax: 30, clients: 4, keys: 1, unique: true } as const;
@@ -109,23 +104,9 @@ function compareZones(seed: number): Comparison {
   };
 }
 
-function compareLive(seed: number): Comparison {
-  const history = randomHistory(seed, {
-    opsMax: 14,
-    clients: 4,
-    keys: 1,
-    unique: false,
-    lost: getLostFraction(seed),
-  });
-  return {
-    history,
-    between: 'live sets and search',
-    verdicts: compareLiveWithBatch(seed, history),
-  };
-}
-
 function compareLiveZones(seed: number): Comparison {
-  const history = randomHistory(seed, { ...UNIQUE_VALUES_SHAPE, lost: getLostFraction(seed) });
+  // With the same seed, this would be the history of `compareZones`.
+  const history = randomHistory(~seed, { ...UNIQUE_VALUES_SHAPE, lost: getLostFraction(seed) });
   return {
     history,
     between: 'live zones and zones',
@@ -145,19 +126,17 @@ function compareLiveWithBatch(
   const giveUpTimes = new Map(ops.map((op) => [op.id, op.call + random.integer(0, 10)]));
   const getEndTime = ({ id, ret }: HistoryOperation) => ret ?? giveUpTimes.get(id) ?? 0;
   const times = new Set(ops.flatMap((op) => [op.call, getEndTime(op)]));
-  // A limit of one configuration overflows the sets, which exercises the fallback to repeated
-  // search.
-  let live = seed % 3 === 0 ? createIncrementalState(initial, 1) : createIncrementalState(initial);
+  let live: Zones | null = createZones(initial);
   let verdicts: readonly unknown[] = [];
   for (const now of [...times].sort((a, b) => a - b)) {
     const called = ops.filter(({ call }) => call <= now);
     const open = called.filter((op) => getEndTime(op) > now).map(toPendingOperation);
     const newlyEnded = called.filter((op) => getEndTime(op) === now);
-    live = observeOperations(live, newlyEnded, open, now);
+    live = live && observeOperations(live, newlyEnded, open, now);
     const prefix = [...called.filter((op) => getEndTime(op) <= now), ...open];
     const batch = checkHistory({ initial, ops: prefix }, { budget: BUDGET });
-    verdicts = [batch.linearizable, live.verdict];
-    if (batch.linearizable !== live.verdict) return verdicts;
+    verdicts = [batch.linearizable, live !== null];
+    if (batch.linearizable !== (live !== null)) return verdicts;
   }
   return verdicts;
 }
@@ -169,16 +148,9 @@ function toPendingOperation({
   key,
   f,
   value,
-  from,
-  to,
   call,
 }: HistoryOperation): HistoryOperation {
-  const args =
-    f === 'write'
-      ? { value: value ?? null }
-      : f === 'cas'
-        ? { from: from ?? null, to: to ?? null }
-        : {};
+  const args = f === 'write' ? { value: value ?? null } : {};
   return { id, client, key, f, ...args, call, ret: null, outcome: 'info' };
 }
 

@@ -90,34 +90,3 @@ export interface KeyCheckResult {
   /** Number of configurations that the search visited; 0 for the zone test. */
   readonly configurations: number;
 }
-
-/** The first proof that the history of a key is not linearizable. */
-export interface LinearizabilityViolation {
-  /** The operation whose end completed the proof. */
-  readonly op: number;
-  /** The time of the observation. */
-  readonly at: number;
-  /** Null if the search has no certificate: no order lets the operation end. */
-  readonly certificate: Certificate | null;
-}
-
-/**
- * The result of one engine step: its next state, a violation, or the reason that it cannot
- * continue.
- */
-export type EngineStep<E> =
-  | { readonly engine: E }
-  | { readonly violation: Omit<LinearizabilityViolation, 'at'> }
-  | { readonly cannot: 'ambiguous' | 'too many configurations' };
-
-/** The operations that have ended since the last check, and those still open. */
-export interface Observation {
-  readonly newlyEnded: readonly HistoryOperation[];
-  readonly open: readonly HistoryOperation[];
-  readonly now: number;
-}
-
-/** Returns a lower bound on the call time of every operation that ends from now on. */
-export function getHorizon({ open, now }: Observation): number {
-  return open.reduce((earliest, { call }) => Math.min(earliest, call), now);
-}

@@ -4,11 +4,7 @@
  */
 
 import type { Micros } from '../../base/kernel/types';
-import {
-  createIncrementalState,
-  type IncrementalState,
-  observeOperations,
-} from '../checker/incrementalChecker';
+import { createZones, observeOperations, type Zones } from '../checker/incrementalChecker';
 import {
   createIncrementalLabels,
   type IncrementalLabels,
@@ -25,7 +21,7 @@ import { countBelow, getRecordColumns } from './recordColumns';
 /** The checker's result for a lane at its latest checkpoint. */
 export interface LaneCheck {
   readonly until: Micros;
-  readonly linearizable: boolean | 'unknown';
+  readonly linearizable: boolean;
   /** Number of writes that are open or whose outcome is unknown. */
   readonly open: number;
   /** Number of answered reads. */
@@ -103,7 +99,7 @@ function advanceCheckpoint(
   const unknown = checkpoint.unknown + slice.ended.filter(isUnknownWrite).length;
   const next: Checkpoint = {
     until,
-    linearizable: combineCheckResults(keys),
+    linearizable: [...keys.values()].every(({ zones }) => zones !== null),
     open: unknown + slice.open.filter(isUnknownWrite).length,
     reads: checkpoint.reads + slice.ended.filter(isSuccessfulRead).length,
     labels,
@@ -173,8 +169,8 @@ function getLatestCallsKey(clients: readonly LaneClientState[], until: Micros): 
 
 /** The checker's state for one key at a checkpoint. */
 interface KeyState {
-  /** State of the incremental linearizability check. */
-  readonly live: IncrementalState;
+  /** State of the incremental linearizability check; null after a violation. */
+  readonly zones: Zones | null;
   /** State for labeling the key's reads with their anomalies. */
   readonly labels: IncrementalLabels;
 }
@@ -188,7 +184,7 @@ interface AdvancedKeys {
 }
 
 const INITIAL_KEY_STATE: KeyState = {
-  live: createIncrementalState(null),
+  zones: createZones(null),
   labels: createIncrementalLabels(null),
 };
 
@@ -206,11 +202,11 @@ function advanceKeys(
   let isLabeled = true;
   for (const [key, keyOps] of groupByKey(ended, open)) {
     const before = keys.get(key) ?? INITIAL_KEY_STATE;
-    const live = observeOperations(before.live, keyOps.ended, keyOps.open, now);
+    const zones = before.zones && observeOperations(before.zones, keyOps.ended, keyOps.open, now);
     const step = labelNewReads(before.labels, keyOps.ended, keyOps.open);
     if (step === null) isLabeled = false;
     else labeledReads.push(...step[1]);
-    next.set(key, { live, labels: step?.[0] ?? before.labels });
+    next.set(key, { zones, labels: step?.[0] ?? before.labels });
   }
   labeledReads.sort((a, b) => a.read.id - b.read.id);
   return { keys: next, labeledReads: isLabeled ? labeledReads : [], isLabeled };
@@ -226,11 +222,4 @@ function groupByKey(ended: readonly HistoryOperation[], open: readonly HistoryOp
   for (const op of ended) add(op, 'ended');
   for (const op of open) add(op, 'open');
   return groups;
-}
-
-/** One non-linearizable key makes the result false. Otherwise one unknown key makes it unknown. */
-function combineCheckResults(keys: KeyStates): boolean | 'unknown' {
-  const verdicts = [...keys.values()].map(({ live }) => live.verdict);
-  if (verdicts.includes(false)) return false;
-  return verdicts.includes('unknown') ? 'unknown' : true;
 }
