@@ -1,4 +1,8 @@
-import { getEndTime, getRelevantOps, groupByKey } from '../../src/sim/databases/checker/encoding';
+import {
+  getEndTime,
+  getRelevantOps,
+  groupOpsByKey,
+} from '../../src/sim/databases/checker/encoding';
 import type {
   HistoryOperation,
   OperationHistory,
@@ -11,7 +15,7 @@ import type {
  * count and when they end.
  */
 export function isLinearizable({ ops, initial }: OperationHistory): boolean {
-  return groupByKey(getRelevantOps(ops)).every(([, keyOps]) =>
+  return groupOpsByKey(getRelevantOps(ops)).every(([, keyOps]) =>
     hasLegalOrder(keyOps, initial, (first, second) => getEndTime(first) < second.call),
   );
 }

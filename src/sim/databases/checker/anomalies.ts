@@ -1,7 +1,17 @@
 /** Labels the reads of a history with the anomalies that they show. */
 
-import { bisect } from '../../base/kernel/lists';
-import { getEndTime, getRelevantOps, groupByKey, hasUniqueWrites } from './encoding';
+import { AppendList } from '../../base/kernel/appendList';
+import { bisect, groupByKey } from '../../base/kernel/lists';
+import {
+  appendPrefixMax,
+  findFirstAbove,
+  findLargestBelow,
+  getEndTime,
+  getRelevantOps,
+  groupOpsByKey,
+  hasUniqueWrites,
+  type PrefixMaxList,
+} from './encoding';
 import type { HistoryOperation, OperationHistory, RegisterValue } from './types';
 
 /**
@@ -68,7 +78,7 @@ type AnomalyKind = keyof Anomalies;
  * their writes (a cas, or a value written twice). Sweeps over sorted end times in O(n log n).
  */
 export function labelReads({ ops, initial }: OperationHistory): ReadLabels | null {
-  const keys = groupByKey(getRelevantOps(ops));
+  const keys = groupOpsByKey(getRelevantOps(ops));
   if (!keys.every(([, keyOps]) => hasUniqueWrites(keyOps, initial))) return null;
   const lists: Record<AnomalyKind, number[]> = {
     phantom: [],
@@ -104,23 +114,15 @@ function labelKey(
   );
   for (const phantom of phantoms) result.lists.phantom.push(phantom.id);
   const ackedWrites = ops.filter(({ f, outcome }) => f === 'write' && outcome === 'ok');
-  const findMissedWrite = createMissedWriteFinder(ackedWrites);
-  const missedWriteByClient = indexByClient(
-    ackedWrites,
-    ({ client }) => client,
-    createMissedWriteFinder,
-  );
-  const findNewerRead = createNewerReadFinder(observedReads);
-  const newerReadByClient = indexByClient(
-    observedReads,
-    ({ read }) => read.client,
-    createNewerReadFinder,
-  );
+  const answered = indexWrites(ackedWrites);
+  const ownAnswered = indexByClient(ackedWrites, ({ client }) => client, indexWrites);
+  const sightings = indexReads(observedReads);
+  const ownSightings = indexByClient(observedReads, ({ read }) => read.client, indexReads);
   const behind = countVersionsBehind(observedReads, ackedWrites);
   for (const observedRead of observedReads) {
     const { read, write } = observedRead;
-    const missed = findMissedWrite(observedRead);
-    const newerRead = findNewerRead(observedRead);
+    const missed = findMissedWrite(answered, observedRead);
+    const newerRead = findNewerRead(sightings, observedRead);
     if (missed !== null) {
       result.lists.stale.push(read.id);
       result.staleness.push({
@@ -130,9 +132,9 @@ function labelKey(
       });
     }
     if (newerRead !== null) result.lists.inversion.push(read.id);
-    if (missedWriteByClient.get(read.client)?.(observedRead))
+    if (findMissedWrite(ownAnswered.get(read.client) ?? AppendList.of(), observedRead))
       result.lists.readYourWrites.push(read.id);
-    if (newerReadByClient.get(read.client)?.(observedRead))
+    if (findNewerRead(ownSightings.get(read.client) ?? AppendList.of(), observedRead))
       result.lists.monotonicReads.push(read.id);
     if (missed === null && newerRead === null) continue;
     result.culprits.push({
@@ -166,32 +168,43 @@ export function matchReadsToWrites(
 }
 
 /**
- * For a read, finds the first acknowledged write that began after the returned write ended and that
- * ended before the read's call.
+ * Returns the first acknowledged write that began after the returned write ended, if it ended
+ * before the read's call.
  */
-function createMissedWriteFinder(
-  ackedWrites: readonly HistoryOperation[],
-): (observedRead: ObservedRead) => HistoryOperation | null {
-  const firstEnd = PrefixExtremes.smallestAbove(ackedWrites, ({ call }) => call, getEndTime);
-  return ({ read, writeEnd }) => {
-    const first = firstEnd.find(writeEnd);
-    return first !== undefined && getEndTime(first) < read.call ? first : null;
-  };
+export function findMissedWrite(
+  answered: PrefixMaxList<HistoryOperation>,
+  { read, writeEnd }: ObservedRead,
+): HistoryOperation | null {
+  const first = findFirstAbove(answered, writeEnd);
+  return first !== undefined && getEndTime(first) < read.call ? first : null;
 }
 
-/** For a read, finds an earlier read of a write that began after the returned write ended. */
-function createNewerReadFinder(
-  observedReads: readonly ObservedRead[],
-): (observedRead: ObservedRead) => ObservedRead | null {
-  const newest = PrefixExtremes.largestBelow(
-    observedReads,
-    ({ read }) => getEndTime(read),
-    ({ writeCall }) => writeCall,
-  );
-  return ({ read, writeEnd }) => {
-    const newerRead = newest.find(read.call);
-    return newerRead !== undefined && newerRead.writeCall > writeEnd ? newerRead : null;
-  };
+/** Returns an earlier read of a write that began after the returned write ended. */
+export function findNewerRead(
+  observedReads: PrefixMaxList<ObservedRead>,
+  { read, writeEnd }: ObservedRead,
+): ObservedRead | null {
+  const candidate = findLargestBelow(observedReads, read.call);
+  return candidate !== undefined && candidate.writeCall > writeEnd ? candidate : null;
+}
+
+/** Among writes that end together, the one called last comes first. */
+function indexWrites(writes: readonly HistoryOperation[]): PrefixMaxList<HistoryOperation> {
+  return writes
+    .toSorted((a, b) => getEndTime(a) - getEndTime(b) || b.call - a.call)
+    .reduce<PrefixMaxList<HistoryOperation>>(
+      (list, write) => appendPrefixMax(list, write, getEndTime(write), write.call),
+      AppendList.of(),
+    );
+}
+
+function indexReads(reads: readonly ObservedRead[]): PrefixMaxList<ObservedRead> {
+  return reads
+    .toSorted((a, b) => getEndTime(a.read) - getEndTime(b.read))
+    .reduce<PrefixMaxList<ObservedRead>>(
+      (list, item) => appendPrefixMax(list, item, getEndTime(item.read), item.writeCall),
+      AppendList.of(),
+    );
 }
 
 function indexByClient<T, R>(
@@ -199,12 +212,7 @@ function indexByClient<T, R>(
   getClient: (item: T) => string,
   index: (items: readonly T[]) => R,
 ): Map<string, R> {
-  const groups = new Map<string, T[]>();
-  for (const item of items) {
-    const group = groups.get(getClient(item));
-    if (group === undefined) groups.set(getClient(item), [item]);
-    else group.push(item);
-  }
+  const groups = groupByKey(items, getClient);
   return new Map([...groups].map(([client, group]) => [client, index(group)]));
 }
 
@@ -235,52 +243,6 @@ function countVersionsBehind(
     behind.set(read.id, added - counts.countBelow(countCallsUpTo(writeEnd)));
   }
   return behind;
-}
-
-/**
- * Finds by binary search, among the items with `at` strictly below (or above) a bound, the one with
- * the extreme value.
- */
-class PrefixExtremes<T> {
-  private readonly at: number[];
-  private readonly best: T[] = [];
-
-  private constructor(
-    items: readonly T[],
-    private readonly side: 'below' | 'above',
-    at: (item: T) => number,
-    isBetter: (item: T, than: T) => boolean,
-  ) {
-    const sign = side === 'below' ? 1 : -1;
-    const sorted = [...items].sort((a, b) => sign * (at(a) - at(b)));
-    this.at = sorted.map(at);
-    for (const item of sorted) {
-      const last = this.best.at(-1);
-      this.best.push(last === undefined || isBetter(item, last) ? item : last);
-    }
-  }
-
-  /** Finds the item with the largest value among those with `at` < bound. */
-  static largestBelow<T>(items: readonly T[], at: (item: T) => number, value: (item: T) => number) {
-    return new PrefixExtremes(items, 'below', at, (a, b) => value(a) > value(b));
-  }
-
-  /** Finds the item with the smallest value among those with `at` > bound. */
-  static smallestAbove<T>(
-    items: readonly T[],
-    at: (item: T) => number,
-    value: (item: T) => number,
-  ) {
-    return new PrefixExtremes(items, 'above', at, (a, b) => value(a) < value(b));
-  }
-
-  find(bound: number): T | undefined {
-    const count = bisect(this.at.length, (i) => {
-      const at = this.at[i] as number; // the index is in bounds
-      return this.side === 'below' ? at < bound : at > bound;
-    });
-    return this.best[count - 1];
-  }
 }
 
 /** Counts by position, with prefix sums in O(log n) (Fenwick 1994). */

@@ -2,7 +2,7 @@
 
 import { bisect } from '../../base/kernel/lists';
 import { type Anomalies, type AnomalyEvidence, labelReads, type Staleness } from './anomalies';
-import { getEndTime, getRelevantOps, groupByKey, hasUniqueWrites } from './encoding';
+import { getEndTime, getRelevantOps, groupOpsByKey, hasUniqueWrites } from './encoding';
 import { DEFAULT_SEARCH_BUDGET, searchLinearization } from './search';
 import type {
   Certificate,
@@ -66,7 +66,7 @@ export function checkKeys(
   { ops, initial }: OperationHistory,
   options: CheckOptions = {},
 ): KeyCheckResult[] {
-  return groupByKey(getRelevantOps(ops)).map(([key, keyOps], i, { length }) => {
+  return groupOpsByKey(getRelevantOps(ops)).map(([key, keyOps], i, { length }) => {
     options.onKey?.(i, length);
     return checkKey(key, keyOps, initial, options);
   });

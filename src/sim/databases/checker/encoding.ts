@@ -1,7 +1,7 @@
 /** Encodes histories for the search, and provides helpers that the checker's engines share. */
 
 import type { AppendList } from '../../base/kernel/appendList';
-import { bisect } from '../../base/kernel/lists';
+import { bisect, groupByKey } from '../../base/kernel/lists';
 import type { HistoryOperation, RegisterValue } from './types';
 
 /**
@@ -146,14 +146,8 @@ export function getEndTime({ outcome, ret }: HistoryOperation): number {
  * Groups operations by key, in byte order. Linearizability is decided per key (Herlihy & Wing
  * 1990).
  */
-export function groupByKey(ops: readonly HistoryOperation[]): [string, HistoryOperation[]][] {
-  const groups = new Map<string, HistoryOperation[]>();
-  for (const op of ops) {
-    const group = groups.get(op.key);
-    if (group === undefined) groups.set(op.key, [op]);
-    else group.push(op);
-  }
-  return [...groups].sort(([a], [b]) => (a < b ? -1 : 1));
+export function groupOpsByKey(ops: readonly HistoryOperation[]): [string, HistoryOperation[]][] {
+  return [...groupByKey(ops, ({ key }) => key)].sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
 /**
@@ -185,9 +179,7 @@ export function assignLinearizationPoints(
   });
 }
 
-/**
- * An entry of a list sorted by `at`, with the largest item so far; an appendable `PrefixExtremes`.
- */
+/** An entry of a list sorted by `at`, with the largest item so far. */
 interface PrefixMaxEntry<T> {
   readonly at: number;
   readonly item: T;

@@ -3,12 +3,10 @@
 import { AppendList } from '../../base/kernel/appendList';
 import { SortedMap } from '../../base/kernel/sortedMap';
 import type { AnomalyEvidence, Staleness } from './anomalies';
-import { matchReadsToWrites, type ObservedRead } from './anomalies';
+import { findMissedWrite, findNewerRead, matchReadsToWrites, type ObservedRead } from './anomalies';
 import {
   appendPrefixMax,
   countWhile,
-  findFirstAbove,
-  findLargestBelow,
   getEndTime,
   type PrefixMaxList,
   toValueKey,
@@ -202,27 +200,6 @@ function labelPhantom(read: HistoryOperation): LabeledRead {
     monotonicReads: false,
   };
   return { read, phantom: true, ...noAnomalies, culprit: null };
-}
-
-/**
- * Returns the first acknowledged write that began after the returned write ended, if it ended
- * before the read's call.
- */
-function findMissedWrite(
-  answered: PrefixMaxList<HistoryOperation>,
-  { read, writeEnd }: ObservedRead,
-): HistoryOperation | null {
-  const first = findFirstAbove(answered, writeEnd);
-  return first !== undefined && getEndTime(first) < read.call ? first : null;
-}
-
-/** Returns an earlier read of a write that began after the returned write ended. */
-function findNewerRead(
-  observedReads: PrefixMaxList<ObservedRead>,
-  { read, writeEnd }: ObservedRead,
-): ObservedRead | null {
-  const candidate = findLargestBelow(observedReads, read.call);
-  return candidate !== undefined && candidate.writeCall > writeEnd ? candidate : null;
 }
 
 /**

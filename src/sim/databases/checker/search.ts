@@ -9,6 +9,7 @@
  * - A value is not overwritten if it is still needed and no remaining operation can write it.
  */
 
+import { groupByKey } from '../../base/kernel/lists';
 import {
   assignLinearizationPoints,
   type EncodedHistory,
@@ -125,13 +126,10 @@ function createRealTimeFrontier(ops: readonly EncodedOp[]): Frontier {
  * the earlier one is available at least as early, so only the first unused one needs to be tried.
  */
 function groupEquivalentOps(ops: readonly EncodedOp[], optional: readonly number[]): number[][] {
-  const groups = new Map<string, number[]>();
-  for (const position of optional) {
-    const effect = `${ops[position]?.needs}>${ops[position]?.gives}`;
-    const group = groups.get(effect);
-    if (group === undefined) groups.set(effect, [position]);
-    else group.push(position);
-  }
+  const groups = groupByKey(
+    optional,
+    (position) => `${ops[position]?.needs}>${ops[position]?.gives}`,
+  );
   return [...groups.values()];
 }
 
