@@ -13,7 +13,6 @@ import {
   type setup as XStateSetup,
 } from 'xstate';
 import { AssertionError, assert } from './assert';
-import type { Effect } from './types';
 
 export { assign };
 
@@ -41,10 +40,8 @@ interface ChartEvent {
 /** A statechart as pure functions. */
 export interface Chart<C, E extends ChartEvent> {
   readonly definition: AnyStateMachine;
-  start(input: unknown): readonly [ChartState<C>, readonly Effect[]];
-  transition(state: ChartState<C>, event: E): readonly [ChartState<C>, readonly Effect[]];
-  /** Whether the chart would take a transition for this event now. */
-  can(state: ChartState<C>, event: E): boolean;
+  start(input: unknown): ChartState<C>;
+  transition(state: ChartState<C>, event: E): ChartState<C>;
   /**
    * Returns the ID of the transition that the chart would take (see `formatTransitionId`); '' =
    * none.
@@ -62,20 +59,17 @@ export function createChart<C, E extends ChartEvent>(definition: AnyStateMachine
     Object.keys(definition.implementations.actors).length === 0,
     'a simulation machine invokes no actors',
   );
-  const collected: CollectedAction[] = [];
-  const scope = createInertScope(definition, collected);
-  const run = (work: () => Snapshot): readonly [ChartState<C>, readonly Effect[]] => {
-    collected.length = 0;
-    const { value, context } = work();
-    // XState's general signature loses the statechart's context type.
-    return [{ value, context: context as C }, collected.flatMap(toEffect)];
-  };
+  const scope = createInertScope(definition);
+  // XState's general signature loses the statechart's context type.
+  const toState = ({ value, context }: Snapshot): ChartState<C> => ({
+    value,
+    context: context as C,
+  });
   return {
     definition,
-    start: (input) => run(() => definition.getInitialSnapshot(scope, input)),
+    start: (input) => toState(definition.getInitialSnapshot(scope, input)),
     transition: (state, event) =>
-      run(() => definition.transition(resolveSnapshot(definition, state), event, scope)),
-    can: (state, event) => resolveSnapshot(definition, state).can(event),
+      toState(definition.transition(resolveSnapshot(definition, state), event, scope)),
     getTransitionId: (state, event) => {
       const [first] = definition.getTransitionData(resolveSnapshot(definition, state), event) ?? [];
       if (first === undefined) return '';
@@ -110,7 +104,7 @@ export function memoizeTransitions<S extends string, T extends string>({
     const key = `${state} ${type}`;
     let next = cache.get(key);
     if (next === undefined) {
-      const [after] = transition({ value: state, context: {} }, { type });
+      const after = transition({ value: state, context: {} }, { type });
       next = after.value as S; // `S` is the chart's state type
       cache.set(key, next);
     }
@@ -124,16 +118,11 @@ function resolveSnapshot(definition: AnyStateMachine, state: ChartState<unknown>
   return definition.resolveState({ value: state.value, context: state.context });
 }
 
-interface CollectedAction {
-  readonly type: string;
-  readonly params: unknown;
-}
-
-/** Creates a scope that never runs anything. Its executor only collects actions. */
-function createInertScope(
-  definition: AnyStateMachine,
-  collected: CollectedAction[],
-): AnyActorScope {
+/**
+ * Creates a scope that never runs anything. XState resolves `assign` itself, so an action that
+ * reaches the executor would have an effect, which only a component may have.
+ */
+function createInertScope(definition: AnyStateMachine): AnyActorScope {
   const actor = createActor(definition);
   return {
     self: actor,
@@ -144,43 +133,8 @@ function createInertScope(
     stopChild: () => {},
     system: actor.system,
     emit: () => {},
-    actionExecutor: (action) => {
-      collected.push({ type: action.type, params: action.params });
+    actionExecutor: ({ type }) => {
+      throw new AssertionError(`a simulation machine has no action ${type}`);
     },
   };
-}
-
-/**
- * Converts a statechart action to effects. Delays in simulation statecharts are in microseconds.
- */
-function toEffect({ type, params }: CollectedAction): Effect[] {
-  // The parameter shapes are XState's own (actions/raise.ts, actions/cancel.ts) or those of our
-  // `send` and `note` actions.
-  const args = (params ?? {}) as Record<string, unknown>;
-  switch (type) {
-    case 'xstate.raise': {
-      const { id, delay, event } = args as {
-        id?: string;
-        delay?: number;
-        event: { type: string };
-      };
-      if (delay === undefined) return [];
-      return [{ kind: 'timer', key: id ?? event.type, after: delay, body: event }];
-    }
-    case 'xstate.cancel':
-      return [{ kind: 'cancel', key: String(args.sendId) }];
-    case 'send':
-      return [{ kind: 'send', to: String(args.to), body: args.body as { type: string } }];
-    case 'note':
-      return [
-        {
-          kind: 'note',
-          reason: String(args.reason),
-          about: String(args.about),
-          data: (args.data ?? {}) as Record<string, unknown>,
-        },
-      ];
-    default:
-      throw new AssertionError(`a simulation machine has no action ${type}`);
-  }
 }

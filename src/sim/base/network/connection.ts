@@ -59,7 +59,7 @@ const definition = setup({}).createMachine({
 export const connectionChart = createChart<Record<string, never>, ConnectionEvent>(definition);
 
 /** The chart state of every connection with nothing unacknowledged. */
-export const [OPEN_CHART_STATE] = connectionChart.start(undefined);
+export const OPEN_CHART_STATE = connectionChart.start(undefined);
 
 /** Both directions of a connection share one key. */
 export function getConnectionKey(a: EntityId, b: EntityId): string {

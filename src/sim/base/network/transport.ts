@@ -122,7 +122,7 @@ function transitionChart(
   ctx: ConnectionContext,
   type: Parameters<typeof connectionChart.transition>[1]['type'],
 ): void {
-  [ctx.chart] = connectionChart.transition(ctx.chart, { type });
+  ctx.chart = connectionChart.transition(ctx.chart, { type });
   ctx.since = ctx.now;
 }
 

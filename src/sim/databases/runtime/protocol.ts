@@ -4,7 +4,7 @@
  * state and messages, the pure rules and statecharts, and the node's event handling.
  */
 
-import { type Chart, createChart, setup } from '../../base/kernel/statechart';
+import { type Chart, createChart, memoizeTransitions, setup } from '../../base/kernel/statechart';
 import type {
   Body,
   Component,
@@ -223,18 +223,11 @@ export function memoizeChart<V extends string>(
   chart: Chart<unknown, { readonly type: string }>,
   of: ChartKind = 'process',
 ): (value: V, event: string) => V {
-  const cache = new Map<string, V>();
+  const getNextState = memoizeTransitions<V, string>(chart);
   const chartId = chart.definition.id;
   return (value, event) => {
     transitionSink?.push({ of, chartId, from: value, event });
-    const key = `${value} ${event}`;
-    let next = cache.get(key);
-    if (next === undefined) {
-      // The states of a flat chart are strings, which the caller lists in V.
-      next = chart.transition({ value, context: undefined }, { type: event })[0].value as V;
-      cache.set(key, next);
-    }
-    return next;
+    return getNextState(value, event);
   };
 }
 

@@ -76,7 +76,7 @@ export function startInformer<S extends ConnectedState>(
   options: InformerOptions,
   listed?: ListedObjects,
 ): void {
-  const [initialChart] = reflectorChart.start({});
+  const initialChart = reflectorChart.start({});
   const informer: Informer = {
     ...options,
     chart: initialChart,
@@ -454,7 +454,7 @@ function transitionReflector<S extends ConnectedState>(
   type: ReflectorEvent['type'],
 ): void {
   const informer = getInformer(ctx, name);
-  const [next] = reflectorChart.transition(informer.chart, { type });
+  const next = reflectorChart.transition(informer.chart, { type });
   setInformer(ctx, name, { chart: next });
 }
 

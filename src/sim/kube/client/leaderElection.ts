@@ -72,7 +72,7 @@ export function createElection(
   name: string,
   times = DEFAULT_LEASE_TIMES,
 ): Election {
-  const [start] = electionChart.start({});
+  const start = electionChart.start({});
   const initial = { seen: null, leaseObservedAt: 0, since: 0, tries: 0 };
   return { identity, holder: '', name, times, chart: start, ...initial };
 }
@@ -152,7 +152,7 @@ export function startCampaign<S extends CandidateState>(ctx: EventContext<S>): v
 /** With `leaderElect: false`, the process works without a lease, even if others do too. */
 export function leadWithoutElection<S extends CandidateState>(ctx: EventContext<S>): void {
   updateElection(ctx, {
-    chart: electionChart.transition(ctx.state.election.chart, { type: 'ACQUIRED' })[0],
+    chart: electionChart.transition(ctx.state.election.chart, { type: 'ACQUIRED' }),
   });
 }
 
@@ -345,7 +345,7 @@ function transitionElection<S extends CandidateState>(
   type: ElectionEvent['type'],
 ): void {
   const { election } = ctx.state;
-  const [next] = electionChart.transition(election.chart, { type });
+  const next = electionChart.transition(election.chart, { type });
   updateElection(ctx, { chart: next });
   addNote(ctx, type === 'ACQUIRED' ? 'elected' : 'leaseLost', {
     lease: election.name,

@@ -87,7 +87,7 @@ export const podWorkerChart = createChart<unknown, WorkerEvent>(
   }),
 );
 
-const [IDLE_CHART] = podWorkerChart.start({});
+const IDLE_CHART = podWorkerChart.start({});
 const getNextWorkerState = memoizeTransitions<WorkerState, WorkerEvent['type']>(podWorkerChart);
 
 /** Assumed time that containerd and the network plugin take to create a sandbox. */

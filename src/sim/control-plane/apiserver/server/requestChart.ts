@@ -67,7 +67,7 @@ export function getNextStage(stage: RequestStage, type: StageEvent['type']): Req
   nextStages[stage] ??= {};
   const transitions = nextStages[stage];
   // The chart's states are the stages.
-  transitions[type] ??= requestChart.transition({ value: stage, context: {} }, { type })[0]
+  transitions[type] ??= requestChart.transition({ value: stage, context: {} }, { type })
     .value as RequestStage;
   return transitions[type];
 }

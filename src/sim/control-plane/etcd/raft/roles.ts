@@ -224,7 +224,7 @@ export function getTakenTransition(state: RaftState, event: RoleEvent): string {
 
 /** Returns the node's state after a role event, or the same object if nothing changes. */
 export function applyRoleEvent(state: RaftState, event: RoleEvent): RaftState {
-  const [next] = roleChart.transition({ value: state.role, context: state }, event);
+  const next = roleChart.transition({ value: state.role, context: state }, event);
   // The chart's state names are the roles.
   const role = next.value as Role;
   return next.context === state && role === state.role ? state : { ...next.context, role };

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { initialTransition, transition } from 'xstate';
-import { assign, createChart, setup } from '../../../../../src/sim/base/kernel/statechart';
+import { transition } from 'xstate';
+import { createChart, setup } from '../../../../../src/sim/base/kernel/statechart';
 import {
   applyRoleEvent,
   type RoleEvent,
@@ -39,7 +39,7 @@ describe('the XState adapter', () => {
         for (const fact of events) {
           const snapshot = roleChart.definition.resolveState({ value: raft.role, context: raft });
           const [after] = transition(roleChart.definition, snapshot, fact);
-          const [ours] = roleChart.transition({ value: raft.role, context: raft }, fact);
+          const ours = roleChart.transition({ value: raft.role, context: raft }, fact);
           expect(ours.value).toEqual(after.value);
           expect(ours.context).toEqual(after.context);
           compared += 1;
@@ -58,57 +58,13 @@ describe('the XState adapter', () => {
     expect(JSON.stringify(raft)).toBe(before);
   });
 
-  const lamp = setup({
-    types: {
-      context: {} as { shone: number; patience: number },
-      events: {} as { type: 'PRESS' | 'SPENT' },
-      input: {} as { patience: number },
-    },
-    delays: { patience: ({ context }) => context.patience },
-    actions: {
-      count: assign({ shone: ({ context }) => context.shone + 1 }),
-      send: (_args, _params: { to: string; body: { type: string } }) => {},
-    },
-  }).createMachine({
-    context: ({ input }) => ({ shone: 0, patience: input.patience }),
-    initial: 'dark',
-    states: {
-      dark: {
-        on: {
-          PRESS: {
-            target: 'bright',
-            actions: ['count', { type: 'send', params: { to: 'wall', body: { type: 'lit' } } }],
-          },
-        },
-      },
-      bright: { after: { patience: 'dark' }, on: { PRESS: 'dark' } },
-    },
-  });
-
-  test('turns delays into timer effects and send actions into send effects', () => {
-    const compiled = createChart<{ shone: number; patience: number }, { type: string }>(lamp);
-    const [dark] = compiled.start({ patience: 5_000 });
-    expect(dark).toEqual({
-      value: 'dark',
-      context: initialTransition(lamp, { patience: 5_000 })[0].context,
-    });
-    const [bright, effects] = compiled.transition(dark, { type: 'PRESS' });
-    expect(bright).toEqual({ value: 'bright', context: { shone: 1, patience: 5_000 } });
-    expect(effects).toContainEqual({ kind: 'send', to: 'wall', body: { type: 'lit' } });
-    const timer = effects.find(({ kind }) => kind === 'timer');
-    expect(timer).toMatchObject({ after: 5_000 });
-    const [, leaving] = compiled.transition(bright, { type: 'PRESS' });
-    expect(leaving.map(({ kind }) => kind)).toEqual(['cancel']);
-    expect(compiled.can(dark, { type: 'PRESS' })).toBe(true);
-  });
-
   test('throws on an action that the simulation does not support', () => {
     const rogue = setup({ actions: { shout: () => {} } }).createMachine({
       initial: 'a',
       states: { a: { on: { GO: { actions: 'shout' } } } },
     });
     const compiled = createChart<unknown, { type: string }>(rogue);
-    const [start] = compiled.start(undefined);
+    const start = compiled.start(undefined);
     expect(() => compiled.transition(start, { type: 'GO' })).toThrow(
       'a simulation machine has no action shout',
     );

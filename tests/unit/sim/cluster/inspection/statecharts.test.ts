@@ -47,7 +47,7 @@ function createRunner({ definition }: Statechart, answer: (guard: string) => boo
     return (state: string, event: string) => select(state, event, {} as never)?.target ?? state;
   }
   const { transition } = createChart(answering);
-  return (value: string, type: string) => transition({ value, context: {} }, { type })[0].value;
+  return (value: string, type: string) => transition({ value, context: {} }, { type }).value;
 }
 
 // reconcileCharts.test.ts also replays the paths of recorded reconciles.
