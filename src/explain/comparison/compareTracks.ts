@@ -212,10 +212,16 @@ function compareArrivals(segments: readonly Segment[], aspect: Aspect): TrackDif
 }
 
 /** Finds the value that one run has for the longest time, of those that the other run never has. */
-function findPassingValue(segments: readonly Segment[], { tolerance }: Aspect): Temporary | null {
+function findPassingValue(segments: readonly Segment[], aspect: Aspect): Temporary | null {
+  const { tolerance, isCount } = aspect;
+  const grows = (side: Side, value: string): boolean => {
+    const next = segments[segments.findLastIndex((it) => it[side].value === value) + 1];
+    return isCount === true && Number(next?.[side].value) > Number(value);
+  };
   const candidates = SIDES.flatMap((side) =>
     groups(segments, (segment) => segment[side].value)
       .filter(([value]) => segments.every((it) => it[getOpposite(side)].value !== value))
+      .filter(([value]) => !grows(side, value))
       .map(([, held]) => ({ side, held, differing: held.filter(({ differs }) => differs) })),
   );
   const longest = greatest(candidates, ({ differing }) => sum(differing, getLength));

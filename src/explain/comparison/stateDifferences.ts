@@ -54,11 +54,20 @@ export function listStateDifferences(pair: FollowedPair): Difference[] {
       .map((subject) => ({ subject, tracks: mapSides((side) => all[side].get(subject) ?? []) }))
       .filter(({ tracks }) => !isSameJson(tracks.own, tracks.other));
     return ASPECTS[kind].flatMap((aspect) => {
-      if (!aspect.isMerged) return unequal.flatMap((it) => findDifference({ pair, aspect, ...it }));
+      if (!aspect.isMerged)
+        return unequal.flatMap((it) => findDifferences({ pair, aspect, ...it }));
       const tracks = mapSides((side) => mergeTracks([...all[side].values()], aspect));
       return findDifference({ pair, aspect, subject: '', tracks });
     });
   });
+}
+
+function findDifferences(compared: Compared): Difference[] {
+  const { aspect, tracks } = compared;
+  const parts = aspect.split?.(
+    [...tracks.own, ...tracks.other].flatMap(({ state }) => state ?? []),
+  );
+  return (parts ?? [aspect]).flatMap((part) => findDifference({ ...compared, aspect: part }));
 }
 
 /** Returns a track that has the state of some failing subject, for as long as there is one. */

@@ -40,6 +40,10 @@ export interface Aspect<State = unknown> extends RankingInfo {
   readonly countsBriefFailures?: true;
   /** Set to compare all subjects as one, which fails while any of them does. */
   readonly isMerged?: true;
+  /** Set if the values are counts. One that is followed by a higher one has not passed. */
+  readonly isCount?: true;
+  /** Returns the aspects to compare in its place, if these states can have several values at once. */
+  split?(states: readonly State[]): readonly Aspect<State>[];
   /** Returns the value that is compared between the runs. An absent subject has the value ''. */
   getValue(state: State, first: State | null): string;
   /** Even a short failure counts if the other run has none. */

@@ -61,14 +61,19 @@ function describePods(
   };
 }
 
-/** Returns the pods that share one of the workload's faults, or else that wait for a node. */
-function findProblem(state: WorkloadState): readonly [string, PodState[]] | undefined {
+/** Groups the pods by the kind of their fault. Those that wait for a node are one more group. */
+function listProblems(state: WorkloadState | null): (readonly [string, PodState[]])[] {
   const pods = listPods(state, 'unready', 'failed').filter(({ fault, node }) => fault || !node);
-  return groups(pods, ({ fault }) => fault?.kind ?? 'unscheduled').sort()[0];
+  return groups(pods, ({ fault }) => fault?.kind ?? 'unscheduled').sort();
 }
 
-function describeProblem(state: WorkloadState | null): Description | null {
-  const [, pods = []] = (state && findProblem(state)) ?? [];
+/** Returns the pods that have this kind of problem, or without a kind, the first. */
+function findProblem(state: WorkloadState | null, kind?: string): PodState[] {
+  return listProblems(state).find(([each]) => each === (kind ?? each))?.[1] ?? [];
+}
+
+function describeProblem(state: WorkloadState | null, kind?: string): Description | null {
+  const pods = findProblem(state, kind);
   if (state === null || pods[0] === undefined) return null;
   const { fault, node, phase } = pods[0];
   if (fault?.kind === 'unschedulable') return describePods('noNodeTakes', pods, state);
@@ -115,15 +120,25 @@ function describeWorkload(
 
 const PODS = { kind: 'pods', pictures: POD_PICTURES, tolerance: 5 * SECOND } as const;
 
+function countProblem(kind?: string): Pick<Aspect<WorkloadState>, 'getValue' | 'describe'> {
+  return {
+    getValue: (state) => String(findProblem(state, kind).length || ''),
+    describe: (state, contrast) =>
+      describeProblem(state, kind) ?? describeProblem(state) ?? describeWorkload(state, contrast),
+  };
+}
+
+/** Each kind is compared by itself, because a problem does not end when another begins. */
 const problem: Aspect<WorkloadState> = {
   ...PODS,
   importance: 82,
   transientImportance: 58,
-  getValue(state) {
-    const [kind, pods] = findProblem(state) ?? [];
-    return pods ? `${kind} ${pods.length}` : '';
+  isCount: true,
+  ...countProblem(),
+  split(states) {
+    const kinds = new Set(states.flatMap(listProblems).map(([kind]) => kind));
+    return [...kinds].sort().map((kind) => ({ ...this, ...countProblem(kind) }));
   },
-  describe: (state, contrast) => describeProblem(state) ?? describeWorkload(state, contrast),
 };
 
 const readiness: Aspect<WorkloadState> = {

@@ -58,6 +58,17 @@ describe('the sentence is true of both runs', () => {
       }
     });
 
+  it('when a pod fits no node, and the probes of others fail later', LONG, async () => {
+    const scenario = SHIPPED.find(({ id }) => id === 'rollout');
+    const { at, action } = (await listWhatIfs(scenario)).find(
+      ({ step, action }) => step === 4 && action.command?.endsWith('--replicas=5'),
+    );
+    const { history } = getCachedRun(scenario, scenario.seed);
+    const compared = await compareAction(cutLesson(history, at), at, action, scenario.figure);
+    expect(compared.difference.sentence.en).toContain('1 pod of web fits no node. Without it');
+    expect(findFalseClauses(compared)).toEqual([]);
+  });
+
   for (const scenario of CORE_LESSONS)
     it(`at each step of ${scenario.id}`, { ...LONG, ...NIGHTLY }, async () => {
       const whatIfs = await listWhatIfs(scenario);
