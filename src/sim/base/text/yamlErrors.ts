@@ -49,13 +49,17 @@ export function findEntityError(text: string): YamlError | null {
   );
 }
 
-/** A template's `{{ name }}` is a map whose key is a map. Other such keys are placed at `start`. */
-export function toMapKeyError(text: string, start: number): YamlError {
-  const placeholder = /(?<=[-:,[] )\{\{([^{}\n]{1,200})\}\}/.exec(text);
+/**
+ * go-yaml rejects a key that is a map, as in a template's `{{ name }}`. js-yaml turns that key into
+ * text. `source` is the document, which begins at `start`.
+ */
+export function findMapKeyError(value: unknown, source: string, start: number): YamlError | null {
+  if (!JSON.stringify(value).includes('"[object Object]":')) return null;
+  const placeholder = /(?<=[-:,[] )\{\{([^{}\n]{1,200})\}\}/.exec(source);
   const entry = placeholder ? `${JSON.stringify(placeholder[1]?.trim())}:interface {}(nil)` : '';
   return {
     message: `yaml: invalid map key: map[interface {}]interface {}{${entry}}`,
-    offset: placeholder?.index ?? start,
+    offset: start + (placeholder?.index ?? 0),
     goLineShift: null,
     hint: placeholder
       ? `${placeholder[0]} is a template's placeholder; render the template first, or write the value`

@@ -5,9 +5,9 @@
 
 import { loadAll, YAMLException } from 'js-yaml';
 import { bisect } from '../kernel/lists';
-import { findEntityError, toGoSyntaxError, toMapKeyError, type YamlError } from './yamlErrors';
+import { findEntityError, toGoSyntaxError, type YamlError } from './yamlErrors';
 import { createPositionRecorder, type YamlPosition } from './yamlPositions';
-import { KUBERNETES_SCHEMA, MapKeyError, toJson } from './yamlSchema';
+import { KUBERNETES_SCHEMA, toJson } from './yamlSchema';
 
 /** Offsets count from the start of the whole text. */
 export type YamlDocument = { readonly start: number; readonly end: number } & (
@@ -77,7 +77,6 @@ function loadDocuments(
     if (error instanceof YAMLException)
       return { error: toGoSyntaxError(text, error.reason, error.mark?.position ?? 0) };
     const offset = Math.max(0, text.search(/^(?!---)[ \t]*[^\s#]/m));
-    if (error instanceof MapKeyError) return { error: toMapKeyError(text, offset) };
     return { error: { message: (error as Error).message, offset, goLineShift: null, hint: '' } };
   }
 }

@@ -84,7 +84,6 @@ export function toJson(loaded: unknown, maxNodes: number): unknown {
     if (Array.isArray(node)) return node.map((item) => convert(item, depth + 1));
     const result: Record<string, unknown> = {};
     for (const key of Object.keys(node)) {
-      if (key === MAP_AS_KEY) throw new MapKeyError();
       const value = convert((node as typeof result)[key], depth + 1);
       if (key.startsWith(MERGE_KEY)) mergeInto(result, value);
       else setField(result, key, value);
@@ -93,10 +92,6 @@ export function toJson(loaded: unknown, maxNodes: number): unknown {
   }
   return convert(loaded, 0);
 }
-
-/** js-yaml turns a key that is a map into this text. go-yaml rejects it. */
-const MAP_AS_KEY = '[object Object]';
-export class MapKeyError extends Error {}
 
 /** The parser bounds the nesting of the text, so only aliases can nest deeper. */
 const MAX_ALIAS_DEPTH = 1_000;

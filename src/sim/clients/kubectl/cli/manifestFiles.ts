@@ -2,6 +2,7 @@
 
 import { isJsonObject } from '../../../base/kernel/json';
 import { cleanDocument, findCurlyQuotes, formatCurlyQuotes } from '../../../base/text/cleanup';
+import { findMapKeyError } from '../../../base/text/yamlErrors';
 import { createLineIndex, formatYamlError, readYamlDocuments } from '../../../base/text/yamlReader';
 import type { Manifest } from '../../../kube/api/types';
 import { findModeledAddon } from '../../unmodeled/modeledAddons';
@@ -57,13 +58,16 @@ export function parseYamlDocuments(shell: Shell, file: string, raw: string): Man
   for (const document of readYamlDocuments(text)) {
     const fail = (message: string) =>
       shell.fail(`error parsing ${file}: error converting YAML to JSON: ${message}`);
-    if ('error' in document) {
-      const { hint, offset } = document.error;
+    const { start, end } = document;
+    const value = 'value' in document ? document.value : null;
+    const error =
+      'error' in document ? document.error : findMapKeyError(value, text.slice(start, end), start);
+    if (error !== null) {
+      const { hint, offset } = error;
       if (hint !== '' && curly === undefined) warn(createLineIndex(text)(offset).line, hint);
-      fail(formatYamlError(document.error, text));
+      fail(formatYamlError(error, text));
       break;
     }
-    const { value } = document;
     if (!isJsonObject(value)) {
       fail('yaml: a document must be a mapping');
       break;

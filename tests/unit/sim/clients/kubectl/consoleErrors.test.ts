@@ -119,3 +119,23 @@ test('explain describes nested fields, also of types whose name several groups u
   ])
     expect(explain(path), path).toMatch(/DESCRIPTION:\n {4}\w+ /);
 });
+
+const applyText = (text: string) =>
+  runConsoleCommand(booted.fork(), 'kubectl apply -f a.yaml', { 'a.yaml': text });
+const writeConfigMap = (value: string) =>
+  `apiVersion: v1\nkind: ConfigMap\nmetadata: { name: a }\ndata:\n  b: ${value}\n`;
+
+test('a template’s placeholder is rejected at its place, unless it is quoted', () => {
+  const { stdout, stderr } = applyText(
+    `${writeConfigMap('"{{ quoted }}"')}---\n${writeConfigMap('{{ namespace }}')}`,
+  );
+  expect(stdout).toBe('configmap/a created\n');
+  expect(stderr).toContain("a.yaml, line 11: {{ namespace }} is a template's placeholder; render");
+  expect(stderr).toContain(
+    'error converting YAML to JSON: yaml: invalid map key: map[interface {}]interface {}{"namespace":interface {}(nil)}',
+  );
+});
+
+test('any other key that is a map is rejected', () => {
+  expect(applyText(writeConfigMap('{ { c: d }: e }')).stderr).toContain('a key is itself a map');
+});
