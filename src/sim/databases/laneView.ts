@@ -118,7 +118,7 @@ export interface LaneError {
 
 /** The checker's result for everything up to `until`. */
 export interface LaneCheckResult {
-  readonly linearizable: boolean | 'unknown';
+  readonly linearizable: boolean;
   /** Time of the latest check. The checker runs every 250 ms of simulated time. */
   readonly until: number;
   /** Number of calls that are unanswered or whose outcome is unknown. */

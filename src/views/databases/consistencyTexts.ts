@@ -44,7 +44,6 @@ const en = {
     proof: (read: string, gap: string, against: string) =>
       `${read} began ${gap} after ${against} had returned`,
     noProof: 'no order fits, though no single read proves it',
-    undecided: 'too many orders to try',
     until: (moment: string) => `checked up to ${moment}`,
     stale: (stale: string, reads: string) => `${stale} of ${reads} reads stale`,
     inversion: (count: string) => `${count} read an older value than a read before`,
@@ -199,7 +198,6 @@ const ko: ConsistencyTexts = {
     orderFound: (open) => `올바른 순서가 있어요${open === 0 ? '' : `, 열린 호출 ${open}개`}`,
     proof: (read, gap, against) => `${against} 완료 ${gap} 뒤에 ${read} 시작`,
     noProof: '맞는 순서가 없어요. 다만 읽기 하나로 증명되지는 않아요',
-    undecided: '따져 볼 순서가 너무 많아요',
     until: (moment) => `${moment}까지 확인`,
     stale: (stale, reads) => `읽기 ${reads}번 중 오래된 값 ${stale}번`,
     inversion: (count) => `앞선 읽기보다 오래된 값 ${count}번`,

@@ -295,7 +295,7 @@ function describeSide(tally: SideTally, { verdict }: ConsistencyTexts): readonly
 /** The checker's result: a sign that does not rely on color, the verdict, and its reason. */
 interface CheckSummary {
   readonly sign: '✓' | '?';
-  readonly tone: 'ok' | 'broken' | 'unknown';
+  readonly tone: 'ok' | 'broken';
   readonly verdict: string;
   readonly reason: string;
 }
@@ -306,8 +306,6 @@ export function summarizeCheck(
 ): CheckSummary {
   const { linearizable, open, proof } = verdict;
   const { check } = texts;
-  if (linearizable === 'unknown')
-    return { sign: '?', tone: 'unknown', verdict: check.unknown, reason: check.undecided };
   if (linearizable)
     return { sign: '✓', tone: 'ok', verdict: check.yes, reason: check.orderFound(open) };
   const because =

@@ -64,7 +64,7 @@ describe('the sentence under the table', () => {
   });
 });
 
-test("the checker's verdict comes with its proof, and an undecided history has no verdict", () => {
+test("the checker's verdict comes with its proof", () => {
   expect(summarizeCheck(ETCD_LANE, en)).toMatchObject({
     sign: '✓',
     verdict: 'linearizable',
@@ -73,7 +73,6 @@ test("the checker's verdict comes with its proof, and an undecided history has n
   expect(summarizeCheck(AVAILABLE_LANE, en).reason).toBe(
     'r 434 began 19\u00a0ms after w 435 had returned',
   );
-  expect(summarizeCheck(HEALTHY_LANE, en)).toMatchObject({ sign: '?', verdict: 'not decided' });
   expect(formatCheckCounts(ETCD_LANE, en)).toBe('checked up to 22.000\u00a0s');
   expect(summarizeReplicas(HEALTHY_LANE, en)).toMatchObject({
     isLossy: true,

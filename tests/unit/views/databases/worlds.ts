@@ -308,7 +308,7 @@ export const HEALTHY_LANE: LaneView = {
   errors: [
     { side: '', text: 'NOREPLICAS Not enough good replicas to write.', count: 11, after: 400 },
   ],
-  verdict: { ...ETCD_LANE.verdict, linearizable: 'unknown', stale: 21, reads: 249, inversion: 3 },
+  verdict: { ...ETCD_LANE.verdict, linearizable: false, stale: 21, reads: 249, inversion: 3 },
   durability: { acknowledged: 90, lost: 7 },
   divergence: 3,
   letters: {
