@@ -107,13 +107,13 @@ function isNextStopKnown(state: State): boolean {
 
 /** Computes a slice at a time, so that a slow device stops where a fast one does. */
 async function computeUntilKnown(
-  { store, session }: CommandContext,
+  { store, session, turn }: CommandContext,
   isKnown: (state: State) => boolean,
 ): Promise<void> {
   const { run, instant } = store.getState();
   const slice = Math.ceil(instant.end.at / MAX_STOPS_PER_RUN);
   let until = run?.computedUntil ?? 0;
-  while (until <= instant.end.at && !isKnown(store.getState())) {
+  while (!turn.signal.aborted && until <= instant.end.at && !isKnown(store.getState())) {
     until += Math.max(1, slice);
     await session.query('compute', { until }).catch(logError);
   }
