@@ -192,6 +192,13 @@ for (const hash of EXPLORED)
     await expect(page.locator('#stage').getByRole('table').first()).toBeVisible();
   });
 
+test('2.4.11: the notice of an earlier edition covers nothing of the picture', async ({ page }) => {
+  await open(page, LAB);
+  const notice = await page.locator('#stage [data-notice="version"]').boundingBox();
+  const picture = await page.locator('#stage > .panel-frame').boundingBox();
+  expect(notice.y).toBeGreaterThanOrEqual(picture.y + picture.height - 1);
+});
+
 for (const hash of PAGES) {
   // Explore has the same controls around every cluster.
   const options = nightlyUnless(hash !== KUBERNETES && hash !== LAB);

@@ -58,14 +58,17 @@ describe('the sentence is true of both runs', () => {
       }
     });
 
-  it('when a pod fits no node, and the probes of others fail later', LONG, async () => {
+  it.each([
+    ['a second problem follows the first', 4, /--replicas=5$/, /fits no node\. Without it/],
+    ['a failing pod’s replacement fails too', 5, /delete pod web-64666b7df4/, /^(?!.*ready for)/],
+  ])('in a rollout, when %s', LONG, async (_, index, command, sentence) => {
     const scenario = SHIPPED.find(({ id }) => id === 'rollout');
     const { at, action } = (await listWhatIfs(scenario)).find(
-      ({ step, action }) => step === 4 && action.command?.endsWith('--replicas=5'),
+      ({ step, action }) => step === index && command.test(action.command),
     );
     const { history } = getCachedRun(scenario, scenario.seed);
     const compared = await compareAction(cutLesson(history, at), at, action, scenario.figure);
-    expect(compared.difference.sentence.en).toContain('1 pod of web fits no node. Without it');
+    expect(compared.difference.sentence.en).toMatch(sentence);
     expect(findFalseClauses(compared)).toEqual([]);
   });
 

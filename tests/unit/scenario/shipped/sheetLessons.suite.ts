@@ -214,6 +214,10 @@ testStepTexts(
   },
 );
 
+test('node-dies draws a new pod on the node that has come back', () => {
+  expect(getStepTexts('node-dies', 7)[4]).toContain('new pod on node-3');
+});
+
 test('node-dies draws each new pod under the node that it is on', () => {
   const { history, scenario } = getCachedRun(getLesson('node-dies'), 42);
   const { stop, scene } = scenario.lesson.find(({ id }) => id === 'pod-evicted');
