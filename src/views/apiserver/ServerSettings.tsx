@@ -311,7 +311,6 @@ export function AuditLog({ server: { id, name: target, machine } }: Props) {
       >
         <label className="setting">
           {texts.level}
-          {/* The select has no other options. */}
           <Select value={level} options={AUDIT_LEVELS} onChange={setLevel} />
         </label>
       </ActionForm>

@@ -145,7 +145,6 @@ function ProfileForm({ target, profile, preview }: FormProps) {
         ))}
         <label>
           <span>{labels.strategy}</span>
-          {/* The select has no other options. */}
           <Select
             value={strategy}
             options={SCORING_STRATEGIES.filter(

@@ -42,7 +42,7 @@ export class LessonResolver {
     private readonly getPresetBranch: BranchLookup,
   ) {}
 
-  /** `isComplete` means that the other branches are also computed; some facts come from them. */
+  /** `isComplete` means that the lesson's branches are also computed; some facts come from them. */
   resolveLessonSteps(isComplete: boolean): readonly ResolvedLessonStep[] {
     const { history, resolvedSteps } = this;
     const { lesson } = history.input.scenario;

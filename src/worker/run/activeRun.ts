@@ -48,7 +48,7 @@ export class ActiveRun {
   /** How far the viewed run is needed. The preset branches are needed once it is complete. */
   private neededUntil: Micros;
   private resolveCompleted: () => void = () => {};
-  /** Resolves when all branches are computed. */
+  /** Resolves when the run and its lesson's branches are computed. */
   readonly completed = new Promise<void>((resolve) => {
     this.resolveCompleted = resolve;
   });

@@ -40,7 +40,7 @@ export interface Aspect<State = unknown> extends RankingInfo {
   readonly countsBriefFailures?: true;
   /** Set to compare all subjects as one, which fails while any of them does. */
   readonly isMerged?: true;
-  /** Set if the values are counts. One that is followed by a higher one has not passed. */
+  /** Set if the values are counts of faults. A count that then grows is no passing state. */
   readonly isCount?: true;
   /** Returns the aspects to compare in its place, if these states can have several values at once. */
   split?(states: readonly State[]): readonly Aspect<State>[];
