@@ -445,7 +445,11 @@ const OBJECT_FAULTS = inCluster('kubeadm', [
     { after: [RECREATE_WEB_PODS] },
   ],
   ['webhook', /no `service\/policy`/, CREATE_WEBHOOK, { after: [RECREATE_WEB_PODS] }],
-  ['selector', /No pod matches/, patch('service web', { spec: { selector: { app: 'wbe' } } })],
+  [
+    'selector',
+    /selector `app=wbe` matches no pod/,
+    patch('service web', { spec: { selector: { app: 'wbe' } } }),
+  ],
   [
     'target-port',
     /do not listen/,
