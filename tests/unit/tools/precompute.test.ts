@@ -49,6 +49,8 @@ test(
       `$& const small = 'public/examples/small.yaml';
     return [planStart(parseScenarioFile(small, readFileSync(small, 'utf8')).scenario, 3_000_000, engineHash)];`,
     );
+    // The notes name shipped scenarios, which this copy lacks.
+    edit('tools/build/precomputeJobs.ts', '() => writeNotesFiles(settings),', '');
 
     const listCache = () =>
       readdirSync(at('.cache/precomputed')).map((name) => at(`.cache/precomputed/${name}`));
